@@ -21,8 +21,10 @@ import java.util.zip.Deflater;
 /**
  * Writes the jar from which a JVM loads the simulator before all other classes, since both the JDK
  * and the simulated programs call it.
+ *
+ * <p>This type is internal.
  */
-final class AgentJar {
+public final class AgentJar {
   private static final String AGENT = "dev.ordeal.simulator.agent.Agent";
   private static final String PACKAGE = "dev/ordeal/simulator/";
 
@@ -31,7 +33,7 @@ final class AgentJar {
 
   private AgentJar() {}
 
-  static void write(Path file) throws IOException {
+  public static void write(Path file) throws IOException {
     Path place = ownPlace();
     if (Files.isDirectory(place)) {
       write(file, place);

@@ -187,20 +187,30 @@ public record SimulatorJvm(Path java) {
       throws IOException {
     Path agent = Files.createTempFile("ordeal-agent-", ".jar");
     AgentJar.write(agent);
+    Process process =
+        streams.apply(new ProcessBuilder(command(agent, options, main, arguments))).start();
+    // The agent deletes its jar itself, unless the JVM does not start.
+    process.onExit().thenRun(() -> agent.toFile().delete());
+    return process;
+  }
+
+  /** Returns the command that {@link #start} runs. The JVM deletes the agent's jar. */
+  public List<String> command(
+      Path agent, List<String> options, Class<?> main, List<String> arguments) {
     List<String> command = new ArrayList<>(List.of(java.toString()));
     command.addAll(OPTIONS);
     command.add("-javaagent:" + agent + "=" + agent);
     command.addAll(options);
-    String classPath =
-        Stream.of(LIBRARIES, "java.class.path")
-            .map(System::getProperty)
-            .filter(Objects::nonNull)
-            .collect(Collectors.joining(File.pathSeparator));
-    command.addAll(List.of("-cp", classPath, main.getName()));
+    command.addAll(List.of("-cp", classPath(), main.getName()));
     command.addAll(arguments);
-    Process process = streams.apply(new ProcessBuilder(command)).start();
-    // The agent deletes its jar itself, unless the JVM does not start.
-    process.onExit().thenRun(() -> agent.toFile().delete());
-    return process;
+    return command;
+  }
+
+  /** Returns the class path of such a JVM. */
+  public static String classPath() {
+    return Stream.of(LIBRARIES, "java.class.path")
+        .map(System::getProperty)
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.image.ImageCache;
+import dev.ordeal.harness.environment.image.ImageVolume;
 import dev.ordeal.harness.registry.Registry;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -65,13 +66,8 @@ final class CleanCommand implements Callable<Integer> {
     }
     if (engines == null) {
       try {
-        ImageCache.Emptying images = ImageCache.ofThisUser().empty();
-        if (images == ImageCache.Emptying.DONE) {
-          out.println("removed the cache of unpacked images");
-          removed++;
-        } else if (images == ImageCache.Emptying.IN_USE) {
-          out.println("unpacked images: skipped: a running command uses them");
-        }
+        removed += report("cache", ImageCache.onThisMachine().empty(), out);
+        removed += report("volume", ImageVolume.empty(), out);
       } catch (EnvironmentException e) {
         err.println("ordeal: " + e.getMessage());
         failed++;
@@ -81,6 +77,18 @@ final class CleanCommand implements Callable<Integer> {
     out.flush();
     err.flush();
     return failed == 0 ? ExitCode.VALID : ExitCode.HARNESS_FAILED;
+  }
+
+  /** Returns how many things were removed. */
+  private static int report(String place, ImageCache.Emptying images, PrintWriter out) {
+    if (images == ImageCache.Emptying.DONE) {
+      out.println("removed the " + place + " of unpacked images");
+      return 1;
+    }
+    if (images == ImageCache.Emptying.IN_USE) {
+      out.println("unpacked images: skipped: a running command uses them");
+    }
+    return 0;
   }
 
   private List<Environment> environments() {

@@ -4,6 +4,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.compose.NoTestsException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.BugMatrix;
 import dev.ordeal.harness.explore.ExplorationProgress;
@@ -186,7 +187,7 @@ final class ExploreCommand implements Callable<Integer> {
             seeds == null ? Long.MAX_VALUE : seeds,
             timeLimit == null ? Duration.ofMinutes(ofPrograms ? 5 : 1) : timeLimit,
             stopAfter != null ? stopAfter : ofPrograms || known != null ? Integer.MAX_VALUE : 1,
-            threads == null ? Runtime.getRuntime().availableProcessors() : threads);
+            threads == null ? WorkerHost.threads() : threads);
     if (!json) {
       LiveLine.on(out).clear();
       out.printf("from seed %d, %d at a time%n", first, bounds.threads());

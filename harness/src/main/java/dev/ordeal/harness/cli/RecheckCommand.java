@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -66,7 +67,7 @@ final class RecheckCommand implements Callable<Integer> {
       names = "--threads",
       paramLabel = "N",
       description = "Number of concurrent runs (default: one per core).")
-  private int threads = Runtime.getRuntime().availableProcessors();
+  private int threads = WorkerHost.threads();
 
   @Option(
       names = "--save",

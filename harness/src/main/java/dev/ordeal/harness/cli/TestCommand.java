@@ -197,7 +197,7 @@ final class TestCommand implements Callable<Integer> {
       notes.println("looking for test commands in the images");
       notes.flush();
       List<String> nodes =
-          TestServices.usualNodes(compose.tree(), compose.images((phase, detail) -> {})::get);
+          TestServices.usualNodes(compose.tree(), compose.imagesOnThisMachine()::get);
       if (anyGiven("services")) {
         return plan;
       }

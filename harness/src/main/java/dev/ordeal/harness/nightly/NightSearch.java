@@ -1,6 +1,7 @@
 package dev.ordeal.harness.nightly;
 
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
@@ -51,10 +52,7 @@ record NightSearch(
             .orElse(Long.MAX_VALUE),
         fields.optional("time-limit").map(Value::length),
         fields.optional("stop-after").map(NightSearch::count).orElse(Integer.MAX_VALUE),
-        fields
-            .optional("threads")
-            .map(NightSearch::count)
-            .orElse(Runtime.getRuntime().availableProcessors()));
+        fields.optional("threads").map(NightSearch::count).orElse(WorkerHost.threads()));
   }
 
   private static void checkSetting(Value value) {

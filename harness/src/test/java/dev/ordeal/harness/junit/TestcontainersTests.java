@@ -108,13 +108,22 @@ class TestcontainersTests {
     List<Path> jars =
         new ArrayList<>(ClassPath.maven("org.apache.commons:commons-compress:1.24.0").entries());
     jars.addAll(project().classPath());
-    new UserProject(directory, jars)
-        .java(
-            Map.of("XDG_CACHE_HOME", directory.toString()),
-            List.of(ImageFetcher.class.getName(), ".", "debian:bookworm-slim"));
+    String output =
+        new UserProject(directory, jars)
+            .java(
+                Map.of("XDG_CACHE_HOME", directory.toString()),
+                List.of(FetchImage.class.getName()));
     // JUnit would warn of each link in the image.
     new ProcessBuilder("rm", "-rf", directory.resolve("ordeal").toString()).start().waitFor();
-    assertThat(directory.resolve("answer")).content(StandardCharsets.UTF_8).startsWith("sha256:");
+    assertThat(output).contains("sha256:").endsWith("exit 0");
+  }
+
+  static final class FetchImage {
+    private FetchImage() {}
+
+    public static void main(String[] arguments) throws Exception {
+      System.out.println(ImageFetcher.named("debian:bookworm-slim").digest());
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordeal.harness.environment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.harness.installed.UserCache;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -56,7 +57,21 @@ public final class WorkDirectory {
 
   /** Creates a new directory. */
   public static WorkDirectory create(String cluster, HarnessId owner) throws IOException {
-    Path root = Files.createTempDirectory(PREFIX + cluster + "-");
+    return owned(Files.createTempDirectory(PREFIX + cluster + "-"), owner);
+  }
+
+  /** Creates one in Ordeal's cache, which a worker's container can write to. */
+  public static WorkDirectory createInCache(String purpose) throws IOException {
+    return owned(
+        Files.createTempDirectory(Files.createDirectories(inCache()), PREFIX + purpose + "-"),
+        HarnessId.own());
+  }
+
+  private static Path inCache() {
+    return UserCache.folder("tmp").toAbsolutePath().normalize();
+  }
+
+  private static WorkDirectory owned(Path root, HarnessId owner) throws IOException {
     Files.writeString(root.resolve(OWNER), owner + "\n", UTF_8);
     return new WorkDirectory(root);
   }
@@ -95,8 +110,10 @@ public final class WorkDirectory {
   /** Finds all such directories on this machine, of any harness. */
   public static List<WorkDirectory> all() throws IOException {
     List<WorkDirectory> found = new ArrayList<>();
-    try (Stream<Path> entries = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-      entries
+    try (Stream<Path> entries = Files.list(Path.of(System.getProperty("java.io.tmpdir")));
+        Stream<Path> cached =
+            Files.isReadable(inCache()) ? Files.list(inCache()) : Stream.empty()) {
+      Stream.concat(entries, cached)
           .filter(path -> path.getFileName().toString().startsWith(PREFIX))
           .map(WorkDirectory::new)
           .filter(directory -> directory.owner().isPresent())

@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
@@ -160,6 +161,9 @@ public final class Search {
 
   private void withHeartbeat(String status, Work work)
       throws TrialException, IOException, InterruptedException {
+    if (SimEnvironment.runsJavaPrograms(system())) {
+      MachineCheck.run(test);
+    }
     try (Heartbeat heartbeat = Heartbeat.start(status, this::print)) {
       work.run(heartbeat);
     }
@@ -330,7 +334,7 @@ public final class Search {
   }
 
   private static int threads() {
-    return Runtime.getRuntime().availableProcessors();
+    return WorkerHost.threads();
   }
 
   private Target system() {

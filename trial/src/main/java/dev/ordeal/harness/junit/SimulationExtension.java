@@ -132,6 +132,7 @@ final class SimulationExtension
 
   @SuppressWarnings("unchecked") // Another loader's copy shares only this interface.
   static void search(ExtensionContext test) throws ReflectiveOperationException {
+    MachineCheck.run(test);
     ClassLoader usual = Thread.currentThread().getContextClassLoader();
     ClassLoader loader = OwnLibraries.loader();
     Thread.currentThread().setContextClassLoader(loader instanceof OwnLibraries ? loader : usual);

@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.jvm.StartDate;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.world.run.TestMethod;
@@ -62,10 +63,12 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
     coverageAgent(request.test())
         .flatMap(
             agent ->
-                Heartbeat.during(
-                    "still in the run for JaCoCo",
-                    progress,
-                    () -> search.runWithoutFaults(simulator(test, List.of(agent)))))
+                WorkerHost.engine().isPresent()
+                    ? Optional.of("the simulation's container cannot write its file")
+                    : Heartbeat.during(
+                        "still in the run for JaCoCo",
+                        progress,
+                        () -> search.runWithoutFaults(simulator(test, List.of(agent)))))
         .ifPresent(
             why -> System.out.println(run.trialName() + ": The run for JaCoCo failed: " + why));
     if (!outcome.passed()) {
@@ -102,7 +105,7 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
   private static long usualThreads() {
     long memory =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-    return Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), memory >> 31));
+    return Math.max(1, Math.min(WorkerHost.threads(), memory >> 31));
   }
 
   /** All tests share the JVMs that simulate, which are much faster once they are warm. */

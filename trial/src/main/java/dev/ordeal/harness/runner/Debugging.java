@@ -1,7 +1,12 @@
 package dev.ordeal.harness.runner;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.util.List;
+import java.util.Optional;
 
 /** Lets a debugger attach to the JVM that simulates, which is not the one that an IDE starts. */
 public final class Debugging {
@@ -17,12 +22,35 @@ public final class Debugging {
   }
 
   /**
-   * Returns the debug options for the JVM that simulates, and prints how to attach to it.
+   * Returns the port that the user has chosen.
    *
    * @throws IllegalStateException if the property is not a port number
    */
-  static List<String> options() {
+  static Optional<Integer> port() {
     if (!isOn()) {
+      return Optional.empty();
+    }
+    String port = System.getProperty(PROPERTY);
+    if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
+      throw new IllegalStateException(
+          "-D" + PROPERTY + " must be a port such as 5005, not '" + port + "'");
+    }
+    return Optional.of(Integer.valueOf(port));
+  }
+
+  /** Listens on that port in place of a JVM in a container. */
+  static Optional<ServerSocketChannel> listen() throws IOException {
+    return isOn()
+        ? Optional.of(
+            ServerSocketChannel.open()
+                .bind(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), port().orElseThrow())))
+        : Optional.empty();
+  }
+
+  /** Returns the debug options for the JVM that simulates, and prints how to attach to it. */
+  static List<String> options(Optional<Integer> port) {
+    if (port.isEmpty()) {
       if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
           .anyMatch(
               option -> option.startsWith("-agentlib:jdwp") || option.startsWith("-Xrunjdwp"))) {
@@ -34,14 +62,9 @@ public final class Debugging {
       }
       return List.of();
     }
-    String port = System.getProperty(PROPERTY);
-    if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
-      throw new IllegalStateException(
-          "-D" + PROPERTY + " must be a port such as 5005, not '" + port + "'");
-    }
     System.err.println("The simulation waits for a debugger.");
     return List.of(
-        "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port,
+        "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port.get(),
         // A thread at a breakpoint is not stuck.
         "-Dordeal.longest-step=" + Integer.MAX_VALUE);
   }

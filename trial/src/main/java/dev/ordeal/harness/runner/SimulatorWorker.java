@@ -2,48 +2,30 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.runner.WorkerChannel.Message;
-import dev.ordeal.harness.target.maven.FetchedLibraries;
-import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.race.Switch;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.SocketException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Another JVM, which simulates Java programs for this one; {@link WorkerMain} runs there. It starts
- * at the first request, and serves until it is closed or this JVM ends. What it prints goes to
- * standard error.
+ * at the first request, and again if its container lacks files.
  */
 final class SimulatorWorker implements AutoCloseable {
-  /** The exit codes after Ctrl-C and SIGTERM. */
-  private static final List<Integer> SIGNALLED = List.of(130, 143);
 
   /** The exit code with which the simulator ends its JVM if a thread never gives way. */
   private static final int HUNG = 255;
 
-  private final Thread hook = new Thread(this::end, "ordeal-worker-end");
-  private final CompletableFuture<Void> printed = new CompletableFuture<>();
   private final List<String> options;
-  private Process process;
-  private SocketChannel socket;
-  private WorkerChannel channel;
+  private WorkerProcess process;
   private boolean usedUp;
 
   SimulatorWorker(List<String> options) {
     this.options = options;
+    this.process = new WorkerProcess(options);
   }
 
   /**
@@ -56,13 +38,17 @@ final class SimulatorWorker implements AutoCloseable {
       throws TrialException {
     boolean usable = false;
     try {
-      if (channel == null) {
-        connect();
+      if (request instanceof WorkerChannel.Run run
+          && process.cannotWrite(Path.of(run.directory()))) {
+        replace();
       }
-      channel.send(request);
-      Message last = channel.receive();
-      while (tell(last, listener)) {
-        last = channel.receive();
+      process.channel().send(request);
+      Message last = process.channel().receive();
+      while (last instanceof WorkerChannel.Need || tell(last, listener)) {
+        if (last instanceof WorkerChannel.Need need) {
+          supply(need, request);
+        }
+        last = process.channel().receive();
       }
       if (last instanceof WorkerChannel.Failed failed) {
         usable = !failed.broken();
@@ -71,7 +57,9 @@ final class SimulatorWorker implements AutoCloseable {
       usable = true;
       return answer.cast(last);
     } catch (IOException e) {
-      throw lost(e);
+      throw process.lost(e);
+    } catch (EnvironmentException e) {
+      throw e.ofTrial();
     } finally {
       if (!usable) {
         close();
@@ -94,141 +82,43 @@ final class SimulatorWorker implements AutoCloseable {
     return true;
   }
 
-  private void connect() throws IOException, TrialException {
-    WorkDirectory directory = WorkDirectory.create("worker", HarnessId.own());
-    try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-      try {
-        server.bind(UnixDomainSocketAddress.of(directory.path().resolve("socket")));
-      } catch (SocketException pathTooLong) {
-        server.bind(null);
-      }
-      Path address = ((UnixDomainSocketAddress) server.getLocalAddress()).getPath();
-      try {
-        start(address, server);
-        socket = server.accept();
-        channel = new WorkerChannel(socket);
-      } finally {
-        Files.delete(address);
-      }
-    } finally {
-      directory.delete();
+  /** A running container gets no further mounts, so the request may begin again in a new one. */
+  private void supply(WorkerChannel.Need need, Message request)
+      throws IOException, EnvironmentException, TrialException {
+    Message answer = WorkerNeeds.supply(need);
+    List<Path> files =
+        answer instanceof WorkerChannel.Supplied supplied ? WorkerNeeds.paths(supplied) : List.of();
+    SharedFiles.willRead(files);
+    if (process.lacks(files)) {
+      replace();
+      process.channel().send(request);
+    } else {
+      process.channel().send(answer);
     }
   }
 
-  private synchronized void start(Path address, ServerSocketChannel server)
-      throws IOException, TrialException {
-    try {
-      Runtime.getRuntime().addShutdownHook(hook);
-    } catch (IllegalStateException alreadyEnding) {
-      throw interrupted(alreadyEnding);
-    }
-    try {
-      process =
-          SimulatorJvm.find()
-              .start(
-                  Stream.of(
-                          options,
-                          SimulatorJvm.inheritedOptions(),
-                          Debugging.options(),
-                          FetchedLibraries.options())
-                      .flatMap(List::stream)
-                      .toList(),
-                  WorkerMain.class,
-                  List.of(address.toString(), Long.toString(WorkerMemory.mostGrowth())),
-                  streams -> streams.redirectErrorStream(true));
-    } catch (IllegalStateException noJdk) {
-      throw new TrialException(TrialException.Kind.FAILED, noJdk.getMessage(), noJdk);
-    }
-    Thread printer = new Thread(() -> print(server), "ordeal-worker-output");
-    printer.setDaemon(true);
-    printer.start();
-  }
-
-  /** Closes the server afterwards, so that a JVM that fails at its start is not awaited. */
-  private void print(ServerSocketChannel server) {
-    try (server) {
-      process.getOutputStream().close();
-      process.getInputStream().transferTo(System.err);
-    } catch (IOException e) {
-      // The JVM is gone.
-    }
-    printed.complete(null);
-  }
-
-  private TrialException lost(IOException e) {
-    String why = "cannot use a JVM for the simulation: " + e;
-    try {
-      if (process != null && process.waitFor(10, TimeUnit.SECONDS)) {
-        why = "the JVM that simulates the nodes ended with exit code " + process.exitValue();
-        if (SIGNALLED.contains(process.exitValue())) {
-          return interrupted(e);
-        }
-      }
-    } catch (InterruptedException again) {
-      Thread.currentThread().interrupt();
-    }
-    return Thread.currentThread().isInterrupted()
-        ? interrupted(e)
-        : new TrialException(TrialException.Kind.FAILED, why, e);
-  }
-
-  private static TrialException interrupted(Exception cause) {
-    return new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", cause);
+  private void replace() {
+    process.close();
+    process = new WorkerProcess(options);
+    usedUp = false;
   }
 
   boolean hasHung() {
-    return hasEndedWith(HUNG);
+    return process.hasEndedWith(HUNG);
   }
 
   boolean isStuckAfterSwitch() {
-    return hasEndedWith(Switch.EXIT_STUCK);
-  }
-
-  private boolean hasEndedWith(int code) {
-    return channel != null && !process.isAlive() && process.exitValue() == code;
+    return process.hasEndedWith(Switch.EXIT_STUCK);
   }
 
   /** Returns whether it runs, and has memory for more trials. */
   boolean canServe() {
-    return process != null && process.isAlive() && !usedUp;
-  }
-
-  /** Sends SIGTERM and waits. A trial with a directory keeps its history and logs first. */
-  private synchronized void end() {
-    if (process != null) {
-      process.toHandle().destroy(); // Unlike Process.destroy, this leaves its output open.
-      process.onExit().join();
-      printed.completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
-      deleteItsNodes();
-    }
-  }
-
-  /** A JVM that ends in the middle of a search's trial leaves the files of its nodes. */
-  private void deleteItsNodes() {
-    try {
-      for (WorkDirectory each : WorkDirectory.all()) {
-        if (each.owner()
-            .filter(owner -> owner.pid() == process.pid() && owner.isDead())
-            .isPresent()) {
-          each.delete();
-        }
-      }
-    } catch (IOException | UncheckedIOException e) {
-      // Any remaining files are removed by "ordeal clean".
-    }
+    return process.isAlive() && !usedUp;
   }
 
   /** Ends the JVM and waits for that. */
   @Override
   public void close() {
-    try {
-      if (socket != null) {
-        socket.close();
-      }
-      end();
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IOException | IllegalStateException e) {
-      // The hook ends it.
-    }
+    process.close();
   }
 }

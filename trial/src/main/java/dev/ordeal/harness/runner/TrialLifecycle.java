@@ -21,6 +21,7 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.plan.RealCheck;
 import dev.ordeal.harness.plan.TrialCommand;
@@ -271,6 +272,7 @@ public final class TrialLifecycle {
           "Java programs can be simulated with given operations and faults only by "
               + Shell.ordeal("replay"));
     }
+    SharedFiles.willStoreIn(plan.store());
     WorkerChannel.Run request = new WorkerChannel.Run(text.get().get(), run.path().toString());
     WorkerChannel.Ran ran = worker.call(request, WorkerChannel.Ran.class, listener);
     ran.secrets().forEach(Secrets::add);

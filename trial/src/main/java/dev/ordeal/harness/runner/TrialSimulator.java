@@ -6,7 +6,6 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.WorkDirectory;
@@ -15,6 +14,7 @@ import dev.ordeal.harness.environment.compose.ServiceRoles;
 import dev.ordeal.harness.environment.compose.ServiceState;
 import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.ServicesTarget;
@@ -249,7 +249,7 @@ public final class TrialSimulator implements AutoCloseable {
 
   private Recording search(SimulatorWorker worker, WorkerChannel.TrialText trial)
       throws TrialException, IOException {
-    WorkDirectory directory = WorkDirectory.create("trial", HarnessId.own());
+    WorkDirectory directory = WorkerHost.newFolder("trial");
     try {
       Path history = directory.path().resolve("history.jsonl");
       WorkerChannel.Searched answer =

@@ -21,8 +21,10 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The messages between a {@link SimulatorWorker} and its JVM, a line each. They have a socket of
@@ -117,11 +119,34 @@ final class WorkerChannel {
   /** Comes before an answer if the worker should get no further trial. */
   record UsedUp() implements Message {}
 
+  /** A worker's first message. */
+  record Ready() implements Message {}
+
+  /** A worker's call of {@code WorkerLauncher}, which gets {@link Supplied} or {@link Failed}. */
+  sealed interface Need extends Message {}
+
+  record NeedFiles(List<String> paths) implements Need {}
+
+  record NeedJars(List<String> coordinates, List<String> exclusions) implements Need {}
+
+  record NeedImage(String name, String folder, boolean mayPull) implements Need {}
+
+  @SuppressWarnings("ArrayRecordComponent") // Messages are not compared.
+  record NeedBuild(byte[] context, Map<String, String> options) implements Need {}
+
+  /** The files that the worker can read now, and the digests of the images that it can run. */
+  record Supplied(List<String> paths, List<String> images) implements Message {}
+
   record Began(long environmentNanos) implements Message {}
 
   record Said(String line) implements Message {}
 
   record Progressed(Progress progress) implements Message {}
+
+  private static final List<Class<?>> TYPES =
+      Stream.of(Message.class, Need.class)
+          .<Class<?>>flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+          .toList();
 
   private final BufferedReader in;
   private final Writer out;
@@ -139,7 +164,7 @@ final class WorkerChannel {
   /** Waits for a message; throws {@link EOFException} if the other side has ended. */
   Message receive() throws IOException {
     String line = in.readLine();
-    for (Class<?> type : Message.class.getPermittedSubclasses()) {
+    for (Class<?> type : TYPES) {
       if (line != null && line.startsWith(type.getSimpleName() + "{")) {
         return (Message) JSON.readValue(line.substring(line.indexOf('{')), type);
       }

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.compose.ComposeSnapshot;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.jvm.JvmFallbacks;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.installed.WorkerLauncher;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.WorkerChannel.Failed;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -60,6 +62,8 @@ final class WorkerMain implements TrialListener {
     try (SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(arguments[0]))) {
       WorkerMain worker = new WorkerMain(new WorkerChannel(socket));
       WorkerMemory memory = new WorkerMemory(Long.parseLong(arguments[1]));
+      WorkerLauncher.OF_THIS_JVM.set(Optional.of(new WorkerNeeds(worker.channel)));
+      worker.channel.send(new WorkerChannel.Ready());
       while (true) {
         Message answer = worker.answer(worker.channel.receive());
         if (!(answer instanceof Failed failed && failed.broken()) && memory.isUsedUp()) {
@@ -175,6 +179,7 @@ final class WorkerMain implements TrialListener {
 
   private TrialLifecycle.Seen store(WorkerChannel.Run request) throws Exception {
     RunDirectory run = RunDirectory.open(Path.of(request.directory()));
+    erase(run);
     return JvmFallbacks.run(
         () -> {
           TrialSimulator.Scripted trial = read(request.trial()).with(request.trial().inspection());
@@ -182,10 +187,17 @@ final class WorkerMain implements TrialListener {
         },
         () -> {
           said("beginning again, since a Java program needs its image's JVM");
-          Files.deleteIfExists(run.history());
-          Files.deleteIfExists(run.events());
-          WorkDirectory.eraseData(run.nodes());
+          erase(run);
         });
+  }
+
+  /** Removes what an abandoned attempt has written, in this worker or in one that was replaced. */
+  private static void erase(RunDirectory run) throws IOException {
+    Files.deleteIfExists(run.history());
+    Files.deleteIfExists(run.events());
+    if (Files.exists(run.nodes())) {
+      WorkDirectory.eraseData(run.nodes());
+    }
   }
 
   private Recording record(WorkerChannel.Search search) throws Exception {

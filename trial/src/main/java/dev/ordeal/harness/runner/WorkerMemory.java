@@ -1,6 +1,8 @@
 package dev.ordeal.harness.runner;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.ordeal.harness.environment.worker.WorkerEngine;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.simulator.thread.SimulatedThread;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -37,7 +39,8 @@ final class WorkerMemory {
   static long mostGrowth() {
     long memory =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-    return mostGrowth(memory, Runtime.getRuntime().availableProcessors());
+    return mostGrowth(
+        WorkerHost.engine().map(WorkerEngine::memory).orElse(memory), WorkerHost.threads());
   }
 
   /**

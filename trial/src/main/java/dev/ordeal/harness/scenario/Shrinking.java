@@ -1,6 +1,7 @@
 package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.runner.TrialSimulator;
 import java.util.function.BooleanSupplier;
 
@@ -20,8 +21,7 @@ public final class Shrinking {
         failing
             .expectedFailure()
             .orElseThrow(() -> new IllegalArgumentException("the scenario expects no failure"));
-    Shrinker.Limits limits =
-        new Shrinker.Limits(runsMax, enough, Runtime.getRuntime().availableProcessors());
+    Shrinker.Limits limits = new Shrinker.Limits(runsMax, enough, WorkerHost.threads());
     try {
       RunOutcome outcome = RunOutcome.of(failing.plan(), RunOutcome.Runner.of(failing, simulator));
       return outcome.shows(expected)

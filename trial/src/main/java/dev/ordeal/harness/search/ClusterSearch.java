@@ -19,6 +19,7 @@ import dev.ordeal.harness.explore.SeedFile;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.explore.SystemProbe;
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -110,6 +111,7 @@ public final class ClusterSearch {
     triedEarlier =
         plan.corpus().isEmpty() ? List.of() : new SeedFile(plan.corpus().get().path(), "").tried();
     directory = SearchRecord.createDirectory(plan.store(), plan.name());
+    SharedFiles.willStoreIn(plan.store());
     end = Deadline.after(hasBudget() ? plan.bounds().time() : Durations.LONGEST, interrupted);
   }
 

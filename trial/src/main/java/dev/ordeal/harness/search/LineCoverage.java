@@ -1,9 +1,9 @@
 package dev.ordeal.harness.search;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.jvm.ProbedClasses;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.installed.CommandResult;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -51,7 +51,7 @@ public final class LineCoverage implements AutoCloseable {
    */
   public static LineCoverage of(Target target, Optional<String> chosen)
       throws IOException, InterruptedException {
-    WorkDirectory work = WorkDirectory.create("coverage", HarnessId.own());
+    WorkDirectory work = WorkerHost.newFolder("coverage");
     try {
       return new LineCoverage(
           work, TrialSimulator.withJvmOptions(prepare(target, chosen, work.path())));

@@ -7,9 +7,12 @@ import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.environment.docker.ImageFinder;
 import dev.ordeal.harness.environment.docker.ResolvedCompose;
+import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -76,7 +79,10 @@ public record ComposeSnapshot(
     List<String> notes = new ArrayList<>(compose.notes());
     notes.addAll(ComposeKeys.check(config));
     // The system is read before the images, so that a refusal costs no build.
-    String mounted = MountedFiles.hash(ComposeSystem.of(config).mountedPaths());
+    List<Path> paths = ComposeSystem.of(config).mountedPaths();
+    SharedFiles.willRead(paths);
+    String mounted = MountedFiles.hash(paths);
+    WorkerHost.prepare();
     Map<String, String> digests = new TreeMap<>();
     compose.images(progress()).forEach((service, image) -> digests.put(service, image.digest()));
     return new ComposeSnapshot(files, config.toString(), digests, Map.of(), mounted, notes);

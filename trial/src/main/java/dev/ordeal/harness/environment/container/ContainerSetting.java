@@ -22,10 +22,10 @@ public enum ContainerSetting {
   IMAGE(
       Treatment.SIMULATED,
       """
-      image build extends profiles pull_policy platform=linux|(linux/)?(amd64|x86[_-]64)(/.*)?
+      image build extends profiles pull_policy platform=linux|(linux/)?(amd64|x86[_-]64|arm64|aarch64)(/.*)?
       """,
-      "Image platform=linux(/amd64)?",
-      "only for linux/amd64. An image that the engine has is not pulled again"),
+      "Image platform=linux(/amd64|/arm64)?",
+      "only for the processor of your machine. An image that the engine has is not pulled again"),
   TERMINAL(Treatment.SIMULATED, "tty", "Tty", "nobody types, and the log has no carriage returns"),
   HEALTH(
       Treatment.SIMULATED,

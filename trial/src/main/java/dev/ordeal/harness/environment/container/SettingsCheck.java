@@ -1,6 +1,8 @@
 package dev.ordeal.harness.environment.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.simulator.Architecture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +40,17 @@ public final class SettingsCheck {
 
   /** Returns the names of those settings of a container that are refused. */
   public List<String> ofContainer(JsonNode settings) {
-    return below("", "", settings).distinct().toList();
+    Stream<String> emulated =
+        Stream.of(settings.path("platform").asText())
+            .filter(SettingsCheck::needsEmulation)
+            .map("platform: "::concat);
+    return Stream.concat(below("", "", settings), emulated).distinct().toList();
+  }
+
+  private static boolean needsEmulation(String platform) {
+    return Stream.of(platform.replace('-', '_').split("/", -1))
+        .map(Architecture::named)
+        .anyMatch(named -> named.isPresent() && !named.equals(WorkerHost.architecture()));
   }
 
   /**

@@ -1,8 +1,10 @@
 package dev.ordeal.harness.environment.container;
 
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.simulator.linux.Volume;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The volumes of one simulation. Containers that ask for the same one share it. */
@@ -21,6 +23,7 @@ public final class Volumes {
 
   /** Returns the volume that stands for a real file or folder, which is never changed. */
   public Volume copyOf(Path source) {
+    SharedFiles.willRead(List.of(source));
     return bySource.computeIfAbsent(source, Volume::copyOf);
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.PullImageResultCallback;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -9,10 +10,14 @@ import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageCache;
 import dev.ordeal.harness.environment.image.ImageName;
 import dev.ordeal.harness.environment.image.SavedArchives;
+import dev.ordeal.history.text.Json;
+import java.io.ByteArrayInputStream;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -50,6 +55,11 @@ public final class ImageFinder {
 
   /** Looks for an engine and for archives, on behalf of the project in a folder. */
   public static ImageFinder in(Path folder, LaunchProgress progress) throws EnvironmentException {
+    return in(ImageCache.ofThisUser(), folder, progress);
+  }
+
+  static ImageFinder in(ImageCache cache, Path folder, LaunchProgress progress)
+      throws EnvironmentException {
     DockerLibrary.require();
     List<Path> named =
         DockerConfig.variable(VARIABLE).stream()
@@ -57,7 +67,7 @@ public final class ImageFinder {
             .filter(each -> !each.isEmpty())
             .map(Path::of)
             .toList();
-    return new ImageFinder(ImageCache.ofThisUser(), named, folder, findEngine(), progress);
+    return new ImageFinder(cache, named, folder, findEngine(), progress);
   }
 
   static Optional<Engine> findEngine() {
@@ -129,6 +139,28 @@ public final class ImageFinder {
     } catch (RuntimeException e) {
       throw new EnvironmentException(
           "cannot get image %s from the engine: %s".formatted(name, EngineError.of(e)), e);
+    }
+  }
+
+  CachedImage build(byte[] context, Map<String, String> options)
+      throws IOException, EnvironmentException {
+    String name = "of the test's Dockerfile";
+    try {
+      BuildImageCmd build =
+          engineFor("the image " + name)
+              .client()
+              .buildImageCmd(new ByteArrayInputStream(context))
+              .withForcerm(true);
+      Optional.ofNullable(options.get("dockerfile")).ifPresent(build::withDockerfilePath);
+      Optional.ofNullable(options.get("target")).ifPresent(build::withTarget);
+      Json.JSON
+          .readTree(options.getOrDefault("buildargs", "{}"))
+          .properties()
+          .forEach(each -> build.withBuildArg(each.getKey(), each.getValue().asText()));
+      return ofEngine(build.start().awaitImageId(), name).orElseThrow();
+    } catch (RuntimeException e) {
+      throw new EnvironmentException(
+          "cannot build the image " + name + ": " + EngineError.of(e), e);
     }
   }
 

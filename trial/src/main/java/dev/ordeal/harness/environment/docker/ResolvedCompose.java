@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.image.CachedImage;
+import dev.ordeal.harness.environment.image.ImageCache;
 import dev.ordeal.harness.environment.image.ImageName;
 import dev.ordeal.harness.environment.image.SavedArchives;
 import dev.ordeal.harness.file.Value;
@@ -104,6 +105,13 @@ public final class ResolvedCompose {
   /** Returns the image of each service, after building, pulling and unpacking what is missing. */
   public Map<String, CachedImage> images(LaunchProgress progress) throws EnvironmentException {
     return images(ImageFinder.in(folder(), progress), progress);
+  }
+
+  /** The same for a trial on Docker, which needs no worker. */
+  public Map<String, CachedImage> imagesOnThisMachine() throws EnvironmentException {
+    return images(
+        ImageFinder.in(ImageCache.onThisMachine(), folder(), LaunchProgress.NONE),
+        LaunchProgress.NONE);
   }
 
   Map<String, CachedImage> images(ImageFinder finder, LaunchProgress progress)

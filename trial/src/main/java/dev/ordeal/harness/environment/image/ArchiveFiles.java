@@ -17,6 +17,9 @@ import org.apache.commons.compress.archivers.tar.TarFile;
 sealed interface ArchiveFiles extends Closeable {
   int BUFFER_BYTES = 1 << 16;
 
+  /** Returns the folder, or the archive without compression. */
+  Path path();
+
   /** Returns whether there is a file with this relative name. */
   boolean has(String name);
 
@@ -57,16 +60,16 @@ sealed interface ArchiveFiles extends Closeable {
   }
 
   /** An archive that is unpacked. */
-  record Folder(Path root) implements ArchiveFiles {
+  record Folder(Path path) implements ArchiveFiles {
     @Override
     public boolean has(String name) {
-      Path file = root.resolve(name).normalize();
-      return file.startsWith(root) && Files.isRegularFile(file);
+      Path file = path.resolve(name).normalize();
+      return file.startsWith(path) && Files.isRegularFile(file);
     }
 
     @Override
     public InputStream open(String name) throws IOException {
-      return Files.newInputStream(root.resolve(name).normalize());
+      return Files.newInputStream(path.resolve(name).normalize());
     }
 
     @Override
@@ -74,11 +77,11 @@ sealed interface ArchiveFiles extends Closeable {
   }
 
   /** A tar archive without compression. */
-  record Tar(TarFile tar) implements ArchiveFiles {
+  record Tar(Path path, TarFile tar) implements ArchiveFiles {
     static Tar of(Path file) throws IOException {
       SeekableByteChannel channel = Files.newByteChannel(file);
       try {
-        return new Tar(new TarFile(channel));
+        return new Tar(file, new TarFile(channel));
       } catch (IOException | IllegalArgumentException e) {
         channel.close();
         throw ImageRefusal.damaged("it is not a whole tar archive");

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.worker.WorkerEngine;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.installed.UserCache;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.shell.Shell;
@@ -36,20 +38,37 @@ public final class ImageCache {
   /** Begins the names of entries. Raise it if the same image would be unpacked otherwise. */
   private static final String FORMAT = "1-";
 
-  private static final ImageCache OF_USER = new ImageCache(UserCache.folder("images"));
+  private static final ImageCache LOCAL =
+      new ImageCache(
+          WorkerHost.isInside()
+              ? WorkerEngine.IMAGES.resolve("cache")
+              : UserCache.folder("images"));
 
   private final Path folder;
+  private final Optional<ImageVolume> volume;
   private final Map<String, CachedImage> known = new HashMap<>();
   private Optional<FileChannel> lock = Optional.empty();
 
   /** Creates a cache in a folder of its own. */
   public ImageCache(Path folder) {
-    this.folder = folder.toAbsolutePath();
+    this(folder, Optional.empty());
   }
 
-  /** Returns the cache that all commands of this user share. */
-  public static ImageCache ofThisUser() {
-    return OF_USER;
+  /** With a volume, the folder holds only an index of each image. */
+  ImageCache(Path folder, Optional<ImageVolume> volume) {
+    this.folder = folder.toAbsolutePath();
+    this.volume = volume;
+  }
+
+  /** Returns the cache of this user's simulations. */
+  public static ImageCache ofThisUser() throws EnvironmentException {
+    Optional<WorkerEngine> engine = WorkerHost.engine();
+    return engine.isPresent() ? ImageVolume.cache(engine.get()) : LOCAL;
+  }
+
+  /** Returns the user's cache that has the images' files in this JVM's file system. */
+  public static ImageCache onThisMachine() {
+    return LOCAL;
   }
 
   /** Returns an image if it is unpacked. Only the first call for an image reads files. */
@@ -99,11 +118,17 @@ public final class ImageCache {
               .orElseThrow(() -> ImageRefusal.damaged("the image is missing"));
       if (!image.canBeSimulated()) {
         throw new ImageRefusal(
-            "it is for %s, but the simulation runs only %s"
-                .formatted(image.platform(), SavedImage.SIMULATED_PLATFORM));
+            "it is for %s, but the simulation runs only %s on this machine, and cannot emulate another processor"
+                .formatted(image.platform(), SavedImage.simulatedPlatform()));
       }
       if (find(image.digest()).isEmpty()) {
-        unpacking.unpack(image, entry(image.digest()));
+        Path written = unpacking.newEntry();
+        if (volume.isPresent()) {
+          volume.get().unpack(name, source, image, unpacking.archivePath(), written);
+        } else {
+          unpacking.unpack(image, written);
+        }
+        Unpacking.publish(written, entry(image.digest()));
       }
       return find(image.digest()).orElseThrow();
     } catch (IOException | IllegalArgumentException e) {

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.environment.image;
 
+import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.simulator.Architecture;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,10 +15,12 @@ import java.util.Optional;
  */
 record SavedImage(
     String digest, List<String> names, String platform, String config, List<String> layers) {
-  static final String SIMULATED_PLATFORM = "linux/amd64";
+  static String simulatedPlatform() {
+    return "linux/" + WorkerHost.architecture().orElse(Architecture.AMD64).dockerName();
+  }
 
   boolean canBeSimulated() {
-    return platform.equals(SIMULATED_PLATFORM);
+    return platform.equals(simulatedPlatform());
   }
 
   /** Of the variants of an image, returns the one for the simulated processor, or else any. */

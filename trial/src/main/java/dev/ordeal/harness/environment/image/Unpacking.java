@@ -7,11 +7,15 @@ import dev.ordeal.simulator.linux.ImageFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /**
  * One use of an archive. All is written in a scratch folder and then renamed, so other commands
@@ -22,6 +26,7 @@ final class Unpacking implements Closeable {
   private static final String CONFIG = "config.json";
   private static final String ATTRIBUTES = "attributes.json";
   private static final String ROOT = "root";
+  private static final String CERTIFICATES = "certificates.zip";
 
   private final ImageSource source;
   private final Path scratch;
@@ -54,11 +59,41 @@ final class Unpacking implements Closeable {
   }
 
   /** Creates the folder of an image. Only this user can enter it, as images may hold secrets. */
-  void unpack(SavedImage image, Path folder) throws IOException {
-    Path written = Files.createTempDirectory(scratch, "image");
+  Path newEntry() throws IOException {
+    return Files.createTempDirectory(scratch, "image");
+  }
+
+  Path archivePath() throws IOException {
+    return archive().files().path();
+  }
+
+  void unpack(SavedImage image, Path written) throws IOException {
     LayerUnpacker unpacker = new LayerUnpacker(written.resolve(ROOT));
     Files.write(written.resolve(CONFIG), archive().unpack(image, unpacker));
     Json.JSON.writeValue(written.resolve(ATTRIBUTES).toFile(), unpacker.attributes());
+  }
+
+  /**
+   * Writes an entry that has only the certificates of an image's files. They are zipped, since
+   * names may differ only in case.
+   */
+  static void writeIndex(ImageFiles image, Path written) throws IOException {
+    for (String name : List.of(CONFIG, ATTRIBUTES)) {
+      Files.copy(image.root().resolveSibling(name), written.resolve(name));
+    }
+    try (ZipOutputStream zip =
+        new ZipOutputStream(Files.newOutputStream(written.resolve(CERTIFICATES)))) {
+      for (String path : image.attributes().keySet()) {
+        Path file = Path.of(image.root() + path);
+        if (CertificateNames.fit(path) && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+          zip.putNextEntry(new ZipEntry(path.substring(1)));
+          Files.copy(file, zip);
+        }
+      }
+    }
+  }
+
+  static void publish(Path written, Path folder) throws IOException {
     try {
       Files.move(written, folder, StandardCopyOption.ATOMIC_MOVE);
     } catch (FileSystemException e) {
@@ -68,13 +103,15 @@ final class Unpacking implements Closeable {
     }
   }
 
-  /** Reads what {@link #unpack} has written. */
+  /** Reads what {@link #unpack} or {@link #writeIndex} has written. */
   static CachedImage read(String digest, Path folder) throws IOException {
     return new CachedImage(
         digest,
         ImageConfig.of(Json.JSON.readTree(folder.resolve(CONFIG).toFile()).path("config")),
         new ImageFiles(
-            folder.resolve(ROOT),
+            Files.exists(folder.resolve(CERTIFICATES))
+                ? FileSystems.newFileSystem(folder.resolve(CERTIFICATES)).getPath("/")
+                : folder.resolve(ROOT),
             Json.JSON.readValue(folder.resolve(ATTRIBUTES).toFile(), new TypeReference<>() {})));
   }
 

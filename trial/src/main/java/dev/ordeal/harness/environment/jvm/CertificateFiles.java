@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.image.CertificateNames;
 import dev.ordeal.simulator.linux.ImageFiles;
 import dev.ordeal.simulator.linux.StoredRuns;
 import java.io.IOException;
@@ -15,29 +16,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the newest certificate of an image or a folder. A JVM reads each of them once. */
 final class CertificateFiles {
   private static final int MOST_BYTES = 1 << 20;
   private static final int MOST_ENTRIES = 20_000;
-  private static final Pattern NAME =
-      Pattern.compile(
-          "(?i).*(crt|cer|certs?|certificate|pem|\\.der|jks|keystore|truststore|p12|pfx|pkcs12)");
-
-  /** Public authorities, which no simulation reaches, and the placeholder that Debian installs. */
-  private static final Pattern OF_DISTRIBUTION =
-      Pattern.compile("/ca-certificates/mozilla/|/ca-trust/extracted/|/ssl-cert-snakeoil\\.pem$");
-
   private static final Map<Path, Optional<NewCertificate>> KNOWN = new HashMap<>();
 
   private CertificateFiles() {}
-
-  static boolean hasFittingName(String path) {
-    String name = path.substring(path.lastIndexOf('/') + 1);
-    return NAME.matcher(name).matches() && !OF_DISTRIBUTION.matcher(path).find();
-  }
 
   static synchronized Optional<NewCertificate> in(ImageFiles image) {
     return KNOWN.computeIfAbsent(
@@ -45,7 +32,7 @@ final class CertificateFiles {
         root ->
             NewCertificate.newest(
                 image.attributes().keySet().stream()
-                    .filter(CertificateFiles::hasFittingName)
+                    .filter(CertificateNames::fit)
                     .flatMap(path -> read(image, path).stream())));
   }
 
@@ -67,7 +54,8 @@ final class CertificateFiles {
     }
     return NewCertificate.newest(
         Stream.concat(
-                Stream.of(source), entries.stream().filter(file -> hasFittingName(file.toString())))
+                Stream.of(source),
+                entries.stream().filter(file -> CertificateNames.fit(file.toString())))
             .flatMap(
                 file ->
                     read(file.toString(), file, Instant.ofEpochMilli(file.toFile().lastModified()))
@@ -84,7 +72,7 @@ final class CertificateFiles {
 
   private static Optional<NewCertificate> read(ImageFiles image, String path) {
     try {
-      Path file = Path.of(image.root() + path);
+      Path file = image.root().resolve(path.substring(1));
       return Files.isSymbolicLink(file)
           ? Optional.empty()
           : read(path, file, Instant.ofEpochSecond(image.attributes().get(path).modifiedSeconds()));

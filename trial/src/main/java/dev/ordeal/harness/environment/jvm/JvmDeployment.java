@@ -19,7 +19,9 @@ import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.compose.ServiceState;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.Volumes;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.installed.ProgramPath;
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.ServicesTarget;
@@ -31,7 +33,6 @@ import dev.ordeal.report.search.Connection;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
-import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.kept.Keeping;
@@ -173,6 +174,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
         List<Path> libraries =
             simulation.outside(
                 () -> described.map(DescribedTarget::clientLibraries).orElse(List.of()));
+        SharedFiles.willRead(libraries);
         fresh = clientHost.load(() -> FreshTarget.of(target, libraries));
       }
       this.clients = new ClientHost(loop, clientHost, fresh, hosts, plan.workload());
@@ -339,14 +341,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
    * @throws EnvironmentException with one line that says why not
    */
   public static void check(Target target) throws EnvironmentException {
+    WorkerHost.choose();
+    StartsItsNodes.of(target).ifPresent(test -> SharedFiles.willRead(test.classes()));
     checkCommand(target);
-    if (!Simulation.isAvailable()) {
-      try {
-        SimulatorJvm.find();
-      } catch (IllegalStateException e) {
-        throw new EnvironmentException(e.getMessage(), e);
-      }
-    }
   }
 
   /**

@@ -34,7 +34,7 @@ public final class LaunchCheck {
         .map(DescribedTarget::clientPrograms)
         .filter(programs -> !programs.isEmpty())
         .isPresent()) {
-      LinuxCommand.checkMachine(target);
+      LinuxCommand.checkInstalled(target);
     }
     Map<String, String> address = new LinkedHashMap<>();
     if (StartsItsNodes.of(target).isEmpty()) {

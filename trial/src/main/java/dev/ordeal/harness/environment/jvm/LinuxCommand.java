@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.MissingPrograms;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Launch;
@@ -40,7 +41,7 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
               + target.name()
               + " cannot be simulated: its nodes need containers; use test with --on docker");
     }
-    checkMachine(target);
+    checkInstalled(target);
     Launch launch =
         NodeLaunch.of(
             target,
@@ -67,8 +68,21 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
     return new LinuxCommand(launch.environment(ProgramPath.VARIABLE, path), view.directory());
   }
 
+  /** Checks that programs of this machine, rather than of an image, can be simulated. */
+  static void checkInstalled(Target target) throws EnvironmentException {
+    if (WorkerHost.isInside() || WorkerHost.engine().isPresent()) {
+      throw EnvironmentException.refusal(
+          "target "
+              + target.name()
+              + " runs programs that are installed on this machine, which needs Linux and JDK 25: take them from an image instead, with --compose or Testcontainers");
+    }
+    checkMachine(target);
+  }
+
   static void checkMachine(Target target) throws EnvironmentException {
-    Optional<String> unsupported = LinuxProgram.unsupported();
+    // A worker in a container checks for itself.
+    Optional<String> unsupported =
+        LinuxProgram.unsupported().filter(any -> WorkerHost.engine().isEmpty());
     if (unsupported.isPresent()) {
       throw EnvironmentException.refusal(
           "target "

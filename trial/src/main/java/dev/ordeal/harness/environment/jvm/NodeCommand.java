@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.BinaryHashes;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.Host;
@@ -71,6 +72,7 @@ interface NodeCommand {
       throws EnvironmentException {
     Path home = view.directory();
     if (JavaCommand.isJava(launch)) {
+      SharedFiles.willRead(JavaCommand.namedFiles(launch));
       return new OfJava(launch, JavaCommand.parse(launch, home), home, world);
     }
     return LinuxCommand.of(target, view);

@@ -1,8 +1,9 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.ImageFinder;
+import dev.ordeal.harness.environment.docker.ImageFetcher;
 import dev.ordeal.harness.environment.image.CachedImage;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.target.ImageTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -43,12 +44,11 @@ final class NodeImages {
   private static Optional<CachedImage> find(
       Target target, ImageTarget.NodeImage image, InstalledCheck installed)
       throws EnvironmentException {
+    WorkerHost.choose();
     boolean isNeeded = image.isRequired() || !passes(installed);
     try {
       LinuxCommand.checkMachine(target);
-      ImageFinder finder =
-          ImageFinder.in(image.folder(), (step, detail) -> System.err.println(step));
-      return isNeeded ? Optional.of(finder.get(image.name())) : finder.find(image.name());
+      return ImageFetcher.find(image.name(), image.folder(), isNeeded);
     } catch (EnvironmentException e) {
       if (isNeeded) {
         throw e;

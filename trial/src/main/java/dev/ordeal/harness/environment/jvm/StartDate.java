@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.Volumes;
+import dev.ordeal.harness.environment.image.CertificateNames;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.linux.Mount;
@@ -129,7 +130,7 @@ public final class StartDate {
     Stream.of(launch.command(), launch.environment().values(), launch.files().values())
         .flatMap(Collection::stream)
         .flatMap(text -> PATH.matcher(text).results().map(MatchResult::group))
-        .filter(CertificateFiles::hasFittingName)
+        .filter(CertificateNames::fit)
         .forEach(path -> CertificateFiles.at(Path.of(path)).ifPresent(found::add));
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.target.file;
 
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.file.Value;
@@ -114,7 +115,8 @@ final class JdbcDriver {
   List<Path> jars() {
     if (artifact.text().endsWith(".jar")) {
       Path jar = folder.resolve(artifact.text());
-      if (!Files.isRegularFile(jar)) {
+      SharedFiles.willRead(List.of(jar));
+if (!Files.isRegularFile(jar)) {
         throw artifact.wrong("there is no file " + jar);
       }
       return List.of(jar);

@@ -4,6 +4,7 @@ import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -74,6 +75,7 @@ public final class TargetFile {
    * @throws IllegalArgumentException with the position and the problem in one line
    */
   public static Target read(String path, Function<String, Target> builtIn) {
+    SharedFiles.willRead(List.of(Path.of(path), Path.of(path).toAbsolutePath().resolve("..")));
     try {
       return of(path, Yaml.read(Path.of(path)), builtIn, new Variables(System.getenv()));
     } catch (FileException e) {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.target.maven;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.harness.installed.WorkerLauncher;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.Simulation;
@@ -69,6 +70,14 @@ public final class MavenArtifacts {
   }
 
   private static List<Path> resolveAnew(List<String> coordinates, List<String> exclusions) {
+    Optional<WorkerLauncher> launcher = WorkerLauncher.OF_THIS_JVM.get();
+    if (launcher.isPresent()) {
+      try {
+        return launcher.get().resolve(coordinates, exclusions);
+      } catch (IOException e) {
+        throw new IllegalStateException(e.getMessage(), e);
+      }
+    }
     return Simulation.isAvailable()
         ? OtherJvm.resolve(coordinates, exclusions)
         : MavenResolver.resolve(coordinates, exclusions);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Resolves artifacts for a JVM that simulates, since that has no real network. */
+/** Resolves artifacts for a JVM that simulates without a launcher, since it has no real network. */
 final class OtherJvm {
 
   private OtherJvm() {}

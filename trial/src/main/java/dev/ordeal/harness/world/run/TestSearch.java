@@ -15,6 +15,7 @@ import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Shortcuts;
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -163,6 +164,7 @@ public final class TestSearch {
     TrialPlan any = TestTarget.of(request.test(), List.of()).plan(request, request.firstSeed());
     this.test = TestTarget.of(request.test(), TestClassPath.of(request.test(), any.store()));
     this.folder = new TestFolder(any.store().resolve(any.name()), test);
+    SharedFiles.willStoreIn(any.store());
   }
 
   /** Searches in one thread, until a seed fails or the budget is used. */

@@ -1,0 +1,60 @@
+package dev.ordeal.harness.environment.worker;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+
+/** Connects a socket to the standard input and output of a process, until either side ends. */
+final class StreamRelay {
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  interface Work {
+    void run() throws IOException;
+  }
+
+  private StreamRelay() {}
+
+  /** It uses buffers, since on JDK 17 a channel's input stream blocks its output stream. */
+  static void start(SocketChannel socket, Process process) {
+    inThread(
+        () -> {
+          try (OutputStream out = process.getOutputStream()) {
+            ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+            while (socket.read(buffer.clear()) >= 0) {
+              out.write(buffer.array(), 0, buffer.position());
+              out.flush();
+            }
+          }
+        });
+    inThread(
+        () -> {
+          InputStream in = process.getInputStream();
+          try (socket) {
+            byte[] bytes = new byte[BUFFER_BYTES];
+            for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+              socket.write(ByteBuffer.wrap(bytes, 0, count));
+            }
+          } finally {
+            in.transferTo(
+                OutputStream.nullOutputStream()); // A full pipe would keep the process from ending.
+          }
+        });
+  }
+
+  static void inThread(Work work) {
+    Thread thread =
+        new Thread(
+            () -> {
+              try {
+                work.run();
+              } catch (IOException closed) {
+                // The other side sees the end of its stream.
+              }
+            },
+            "ordeal-worker-relay");
+    thread.setDaemon(true);
+    thread.start();
+  }
+}

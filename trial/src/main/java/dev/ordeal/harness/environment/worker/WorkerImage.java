@@ -1,0 +1,63 @@
+package dev.ordeal.harness.environment.worker;
+
+import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.installed.CommandResult;
+import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.history.text.Sha256;
+import dev.ordeal.simulator.Architecture;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** Builds the image with JDK 25. It holds no code of Ordeal, so most releases share it. */
+final class WorkerImage {
+  private static final String NAME = "ordeal/worker";
+  private static final Duration BUILD_LIMIT = Duration.ofMinutes(30);
+
+  private WorkerImage() {}
+
+  /** Returns its reference. */
+  static String require(Architecture architecture) throws IOException {
+    String dockerfile = resource("worker.Dockerfile");
+    String reference =
+        "%s:%s-%.12s".formatted(NAME, architecture.dockerName(), Sha256.hex(dockerfile));
+    if (DockerCommand.run("image", "inspect", reference).exitCode() == 0) {
+      return reference;
+    }
+    System.err.println("building image " + NAME + " (once)");
+    WorkDirectory context = WorkDirectory.createInCache("image");
+    try {
+      Files.writeString(context.path().resolve("Dockerfile"), dockerfile);
+      CommandResult build =
+          CommandResult.of(
+              DockerCommand.of(
+                  List.of(
+                      "build",
+                      "--force-rm",
+                      "--platform=linux/" + architecture.dockerName(),
+                      "--label=dev.ordeal.image=" + NAME,
+                      "--tag=" + reference,
+                      context.path().toString())),
+              BUILD_LIMIT);
+      if (build.exitCode() != 0) {
+        Path log = Files.write(UserCache.folder("worker-image.log"), build.lines());
+        throw new IOException(
+            "cannot build image %s, which needs debian:trixie-slim and Debian's packages: see %s"
+                .formatted(NAME, log));
+      }
+      return reference;
+    } finally {
+      context.delete();
+    }
+  }
+
+  static String resource(String name) throws IOException {
+    try (InputStream in = WorkerImage.class.getResourceAsStream(name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

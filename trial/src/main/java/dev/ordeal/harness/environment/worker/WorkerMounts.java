@@ -1,0 +1,160 @@
+package dev.ordeal.harness.environment.worker;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.installed.SharedFiles;
+import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.simulator.SimulatorJvm;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The files of this machine that a container has, each at its own path. */
+record WorkerMounts(List<Path> readOnly, List<Path> writable) {
+  /** A mount of these would hide the container's own programs, or show it this machine's kernel and sockets. */
+  private static final Pattern NEVER_MOUNTED =
+      Pattern.compile(
+          "/|/(etc|run|var(/run)?|usr(/share)?)|(/usr)?/(s?bin|lib(64)?(/jvm|/[^/]+-linux-gnu)?)|/(proc|sys|dev)(/.*)?");
+
+  private static final Path TMP = Path.of("/tmp");
+
+  static Path cache() {
+    return UserCache.folder("").toAbsolutePath().normalize();
+  }
+
+  /** Returns the project, the class path and the {@link SharedFiles}. */
+  static WorkerMounts ofThisJvm() {
+    SharedFiles.willRead(
+        Stream.of(SimulatorJvm.classPath().split(File.pathSeparator, -1)).map(Path::of).toList());
+    SharedFiles.willRead(ClassPath.ofThisProgram().files());
+    SharedFiles.willRead(List.of(Path.of(""), home().resolve(".testcontainers.properties")));
+    return of(
+        SharedFiles.read(),
+        Stream.concat(Stream.of(cache()), SharedFiles.stores().stream()).toList());
+  }
+
+  static WorkerMounts of(List<Path> read, List<Path> written) {
+    List<Path> writable = outermost(withTargets(written));
+    return new WorkerMounts(
+        outermost(
+            withTargets(withTargets(read).map(WorkerMounts::widened).distinct().toList())
+                .filter(path -> !isIn(writable, path))),
+        writable);
+  }
+
+  /** Leaves out missing files, and adds the targets of links. */
+  private static Stream<Path> withTargets(List<Path> paths) {
+    return paths.stream()
+        .flatMap(
+            path -> {
+              try {
+                return Stream.of(path.toAbsolutePath().normalize(), path.toRealPath());
+              } catch (IOException missing) {
+                return Stream.empty();
+              }
+            });
+  }
+
+  /**
+   * Returns the checkout or the repository of jars around a file. Any other jar brings its folder,
+   * for the class path in its manifest.
+   */
+  private static Path widened(Path file) {
+    Path widest = file;
+    for (Path folder = file.getParent();
+        folder != null && !isGeneral(folder);
+        folder = folder.getParent()) {
+      if (Files.exists(folder.resolve(".git"))
+          || folder.endsWith(".m2/repository")
+          || folder.endsWith(".gradle/caches")
+          || (folder.equals(file.getParent()) && file.toString().endsWith(".jar"))) {
+        widest = folder;
+      }
+    }
+    return widest;
+  }
+
+  private static boolean isGeneral(Path folder) {
+    return home().startsWith(folder) || folder.equals(TMP) || !canMount(folder);
+  }
+
+  private static Path home() {
+    return Path.of(System.getProperty("user.home"));
+  }
+
+  private static boolean canMount(Path path) {
+    return !NEVER_MOUNTED.matcher(path.toString()).matches() && (Files.isDirectory(path) || Files.isRegularFile(path));
+  }
+
+  private static List<Path> outermost(Stream<Path> paths) {
+    List<Path> kept = new ArrayList<>();
+    for (Path path : paths.filter(WorkerMounts::canMount).sorted().toList()) {
+      if (!isIn(kept, path)) {
+        kept.add(path);
+      }
+    }
+    return kept;
+  }
+
+  private static boolean isIn(List<Path> mounts, Path path) {
+    return mounts.stream().anyMatch(path::startsWith);
+  }
+
+  /**
+   * Returns whether the container sees these files as they are here, and throws if no container
+   * could.
+   */
+  boolean shows(List<Path> files) throws EnvironmentException {
+    return has(Stream.concat(readOnly.stream(), writable.stream()).toList(), files);
+  }
+
+  boolean canWrite(Path folder) throws EnvironmentException {
+    return has(writable, List.of(folder));
+  }
+
+  private static boolean has(List<Path> mounts, List<Path> files) throws EnvironmentException {
+    List<Path> hidden = withTargets(files).filter(path -> !isIn(mounts, path)).toList();
+    for (Path path : hidden) {
+      if (!canMount(path)) {
+        throw new EnvironmentException(
+            "the simulation's container cannot mount "
+                + path
+                + ": use a copy in your project, or Linux with JDK 25");
+      }
+    }
+    return hidden.isEmpty();
+  }
+
+  /**
+   * Returns the options of {@code docker run}. A socket works even in a read-only mount, so the
+   * engine's gets an empty folder on top.
+   */
+  List<String> options(Path engineSocket) {
+    List<String> options = new ArrayList<>();
+    readOnly.forEach(path -> options.add(bind(path) + ",readonly"));
+    writable.forEach(path -> options.add(bind(path)));
+    withTargets(List.of(engineSocket))
+        .filter(socket -> isIn(readOnly, socket) || isIn(writable, socket))
+        .distinct()
+        .forEach(
+            socket -> options.add("--mount=type=tmpfs," + field("target", socket.getParent())));
+    if (!isIn(readOnly, TMP) && !isIn(writable, TMP)) {
+      options.add("--tmpfs=/tmp:exec,mode=1777");
+    }
+    return options;
+  }
+
+  private static String bind(Path path) {
+    return "--mount=type=bind," + field("source", path) + "," + field("target", path);
+  }
+
+  /** Docker reads a mount as a line of CSV. */
+  private static String field(String key, Path path) {
+    return '"' + key + "=" + path.toString().replace("\"", "\"\"") + '"';
+  }
+}
