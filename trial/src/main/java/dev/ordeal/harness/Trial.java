@@ -15,6 +15,7 @@ import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.harness.target.maven.FetchedLibraries;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.Heal;
@@ -175,7 +176,9 @@ public final class Trial implements Cloneable {
     if (workload != null) {
       return workload;
     }
-    return target == null ? new RegisterWorkload() : FittingWorkloads.usual(target);
+    return target == null
+        ? new RegisterWorkload()
+        : FetchedLibraries.assumed(() -> FittingWorkloads.usual(target));
   }
 
   /**

@@ -1,5 +1,9 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.environment.worker.UnsupportedMachineException;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 /** Ends a command with one line on standard error and an exit code. */
 final class CommandFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -13,7 +17,10 @@ final class CommandFailure extends RuntimeException {
 
   CommandFailure(int exitCode, String line, Throwable cause) {
     super(line, cause);
-    this.exitCode = exitCode;
+    boolean isOfMachine =
+        Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
+            .anyMatch(UnsupportedMachineException.class::isInstance);
+    this.exitCode = isOfMachine ? ExitCode.HARNESS_FAILED : exitCode;
   }
 
   int exitCode() {

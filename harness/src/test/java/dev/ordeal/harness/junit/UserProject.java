@@ -1,11 +1,13 @@
 package dev.ordeal.harness.junit;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
@@ -16,7 +18,11 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Runs tests and commands in a JVM of their own, as a user's build does. */
-record UserProject(Path directory, List<Path> classPath) {
+record UserProject(Path directory, List<Path> classPath, UnaryOperator<ProcessBuilder> machine) {
+  UserProject(Path directory, List<Path> classPath) {
+    this(directory, classPath, UnaryOperator.identity());
+  }
+
   /** Returns what a class of tests printed, or one method that takes a world. */
   String test(String name, String... options) throws Exception {
     List<String> words = new ArrayList<>(List.of("-Dordeal.seed=1", "-Dordeal.threads=1"));
@@ -35,6 +41,12 @@ record UserProject(Path directory, List<Path> classPath) {
   }
 
   String java(Map<String, String> variables, List<String> words) throws Exception {
+    Process process = start(variables, words);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return output + "exit " + process.waitFor();
+  }
+
+  Process start(Map<String, String> variables, List<String> words) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -48,9 +60,7 @@ record UserProject(Path directory, List<Path> classPath) {
     command.addAll(words);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(variables);
-    Process process = builder.directory(directory.toFile()).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return output + "exit " + process.waitFor();
+    return machine.apply(builder).directory(directory.toFile()).redirectErrorStream(true).start();
   }
 
   public static void main(String[] names) {

@@ -21,6 +21,7 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.plan.RealCheck;
@@ -28,6 +29,7 @@ import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.maven.FetchedLibraries;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
@@ -218,21 +220,30 @@ public final class TrialLifecycle {
   }
 
   private void refuseWhatCannotBe() throws TrialException {
-    Optional<String> refusal = refusal(plan, script);
-    if (refusal.isPresent()) {
-      throw new TrialException(TrialException.Kind.REFUSED, refusal.get());
-    }
     if (SimEnvironment.needsOtherJvm(plan.environment(), plan.target())) {
+      // The second look fetches the clients' libraries, which is in vain if this machine cannot
+      // simulate.
+      refuse(FetchedLibraries.assumed(() -> refusal(plan, script)));
       try {
         Portable.of(plan.workload());
+        WorkerHost.choose();
       } catch (IllegalArgumentException e) {
         throw new TrialException(TrialException.Kind.REFUSED, e.getMessage(), e);
+      } catch (EnvironmentException e) {
+        throw e.ofTrial();
       }
     }
+    refuse(refusal(plan, script));
     try {
       plan.environment().check(plan.target());
     } catch (EnvironmentException e) {
       throw e.ofTrial();
+    }
+  }
+
+  private static void refuse(Optional<String> reason) throws TrialException {
+    if (reason.isPresent()) {
+      throw new TrialException(TrialException.Kind.REFUSED, reason.get());
     }
   }
 

@@ -4,6 +4,8 @@ import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.jvm.StartDate;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.FittingWorkloads;
@@ -66,6 +68,9 @@ public record SpaceOptions(
       Optional<String> tests,
       UnaryOperator<ExplorationSpace> settings) {
     Target system = system(registry);
+    if (SimEnvironment.runsJavaPrograms(system)) {
+      WorkerHost.require();
+    }
     Target clean =
         TrialSimulator.withRoles(
             compose.isPresent() && tests.isPresent()

@@ -82,7 +82,7 @@ public record ComposeSnapshot(
     List<Path> paths = ComposeSystem.of(config).mountedPaths();
     SharedFiles.willRead(paths);
     String mounted = MountedFiles.hash(paths);
-    WorkerHost.prepare();
+    WorkerHost.require();
     Map<String, String> digests = new TreeMap<>();
     compose.images(progress()).forEach((service, image) -> digests.put(service, image.digest()));
     return new ComposeSnapshot(files, config.toString(), digests, Map.of(), mounted, notes);

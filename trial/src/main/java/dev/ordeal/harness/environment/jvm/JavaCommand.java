@@ -123,7 +123,9 @@ record JavaCommand(
   static List<Path> namedFiles(Launch launch) {
     return words(launch).stream()
         .flatMap(word -> Stream.of(word.split("[=:,@]", -1)))
-        .filter(part -> part.matches("/.+\\.\\w+")).map(Path::of).toList();
+        .filter(part -> part.matches("/.+\\.\\w+"))
+        .map(Path::of)
+        .toList();
   }
 
   static boolean isJava(Launch launch) {

@@ -74,6 +74,18 @@ public final class WorkerHost {
     }
   }
 
+  /**
+   * Throws an {@link UnsupportedMachineException} if this machine cannot simulate. Call it before
+   * anything is fetched or built.
+   */
+  public static void require() {
+    try {
+      choose();
+    } catch (EnvironmentException e) {
+      throw new UnsupportedMachineException(e);
+    }
+  }
+
   private static Optional<WorkerEngine> engineOrFail(String need) throws EnvironmentException {
     try {
       return Optional.of(WorkerEngine.find());

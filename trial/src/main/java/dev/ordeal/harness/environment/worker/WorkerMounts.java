@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 
 /** The files of this machine that a container has, each at its own path. */
 record WorkerMounts(List<Path> readOnly, List<Path> writable) {
-  /** A mount of these would hide the container's own programs, or show it this machine's kernel and sockets. */
+  /**
+   * A mount of these would hide the container's own programs, or show it this machine's kernel and
+   * sockets.
+   */
   private static final Pattern NEVER_MOUNTED =
       Pattern.compile(
           "/|/(etc|run|var(/run)?|usr(/share)?)|(/usr)?/(s?bin|lib(64)?(/jvm|/[^/]+-linux-gnu)?)|/(proc|sys|dev)(/.*)?");
@@ -88,7 +91,8 @@ record WorkerMounts(List<Path> readOnly, List<Path> writable) {
   }
 
   private static boolean canMount(Path path) {
-    return !NEVER_MOUNTED.matcher(path.toString()).matches() && (Files.isDirectory(path) || Files.isRegularFile(path));
+    return !NEVER_MOUNTED.matcher(path.toString()).matches()
+        && (Files.isDirectory(path) || Files.isRegularFile(path));
   }
 
   private static List<Path> outermost(Stream<Path> paths) {

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.target.file;
 
-import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;
@@ -116,7 +116,7 @@ final class JdbcDriver {
     if (artifact.text().endsWith(".jar")) {
       Path jar = folder.resolve(artifact.text());
       SharedFiles.willRead(List.of(jar));
-if (!Files.isRegularFile(jar)) {
+      if (!Files.isRegularFile(jar)) {
         throw artifact.wrong("there is no file " + jar);
       }
       return List.of(jar);
