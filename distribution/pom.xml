@@ -103,6 +103,15 @@
                     <exclude>org/apache/commons/compress/archivers/dump/**</exclude>
                     <exclude>org/apache/commons/compress/archivers/examples/**</exclude>
                     <exclude>org/apache/commons/rng/sampling/shape/**</exclude>
+                    <exclude>org/apache/commons/rng/sampling/distribution/*Poisson*</exclude>
+                    <exclude>org/apache/commons/rng/sampling/distribution/*Discrete*</exclude>
+                    <exclude>org/apache/commons/rng/sampling/distribution/Marsaglia*</exclude>
+                    <exclude>org/apache/commons/rng/sampling/distribution/Stable*</exclude>
+                    <exclude>org/apache/commons/rng/sampling/Composite*</exclude>
+                    <exclude>org/apache/commons/lang3/time/Fast*</exclude>
+                    <exclude>org/apache/commons/lang3/time/Date*</exclude>
+                    <exclude>org/apache/commons/numbers/combinatorics/**</exclude>
+                    <exclude>org/apache/commons/io/comparator/**</exclude>
                     <exclude>org/testcontainers/shaded/com/google/common/graph/**</exclude>
                     <exclude>org/testcontainers/shaded/com/google/common/eventbus/**</exclude>
                     <exclude>org/testcontainers/shaded/com/google/thirdparty/**</exclude>
