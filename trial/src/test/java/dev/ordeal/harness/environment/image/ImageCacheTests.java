@@ -250,7 +250,9 @@ class ImageCacheTests {
       Path root = load(archive).files().root();
       Object inode = Files.getAttribute(root.resolve("a"), "unix:ino");
 
-      slower.unpack(image, root.getParent());
+      Path written = slower.newEntry();
+      slower.unpack(image, written);
+      Unpacking.publish(written, root.getParent());
 
       assertThat(Files.getAttribute(root.resolve("a"), "unix:ino")).isEqualTo(inode);
     }
