@@ -6,7 +6,6 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.plan.NemesisText;
@@ -171,7 +170,8 @@ final class ExplainCommand implements Callable<Integer> {
     TrialSimulator quick =
         RunOutcome.unconfirmed(plan, runner.apply(warm)).shows(failure) ? warm : simulator;
     Shrinker.Limits limits =
-        Shrinker.Limits.of(limit, NemesisText.walks(plan) ? 1 : WorkerHost.threads());
+        Shrinker.Limits.of(
+            limit, NemesisText.walks(plan) ? 1 : SimEnvironment.threads(plan.target()));
     return Shrinker.shrink(failed, limits, quick, simulator, each -> {})
         .orElseThrow(() -> new IOException("only the trial as a whole shows the failure"))
         .scenario();

@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -187,7 +188,9 @@ final class ExploreCommand implements Callable<Integer> {
             seeds == null ? Long.MAX_VALUE : seeds,
             timeLimit == null ? Duration.ofMinutes(ofPrograms ? 5 : 1) : timeLimit,
             stopAfter != null ? stopAfter : ofPrograms || known != null ? Integer.MAX_VALUE : 1,
-            threads == null ? WorkerHost.threads() : threads);
+            Objects.requireNonNullElse(
+                threads,
+                ofPrograms ? WorkerHost.threads() : Runtime.getRuntime().availableProcessors()));
     if (!json) {
       LiveLine.on(out).clear();
       out.printf("from seed %d, %d at a time%n", first, bounds.threads());

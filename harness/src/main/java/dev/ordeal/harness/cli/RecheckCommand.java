@@ -3,7 +3,7 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -67,7 +68,7 @@ final class RecheckCommand implements Callable<Integer> {
       names = "--threads",
       paramLabel = "N",
       description = "Number of concurrent runs (default: one per core).")
-  private int threads = WorkerHost.threads();
+  private Integer threads;
 
   @Option(
       names = "--save",
@@ -89,18 +90,22 @@ final class RecheckCommand implements Callable<Integer> {
         Heartbeat heartbeat =
             Heartbeat.start(
                 "still running variants of the scenario", spec.commandLine().getErr()::println)) {
-      if (threads < 1 || (runs != null && (runs < 1 || runs > RUNS_MAX))) {
+      if ((threads != null && threads < 1) || (runs != null && (runs < 1 || runs > RUNS_MAX))) {
         throw new IllegalArgumentException(
             "--threads must be at least 1, and --runs from 1 to " + RUNS_MAX);
       }
       if (save && !settings.isEmpty()) {
         throw new IllegalArgumentException("--save counts for the file as it is: leave out --set");
       }
+      ScenarioFile known = read();
+      int atOnce =
+          Objects.requireNonNullElse(
+              threads, SimEnvironment.threads(known.scenario().plan().target()));
       Recheck result =
           recheck(
-              read(),
+              known,
               new Recheck.Runner(
-                  seed, threads, Deadline.after(Durations.LONGEST, () -> false), simulator));
+                  seed, atOnce, Deadline.after(Durations.LONGEST, () -> false), simulator));
       if (save && !result.same().isEmpty()) {
         ScenarioFile.save(path, result);
       }

@@ -196,8 +196,7 @@ final class TestCommand implements Callable<Integer> {
           ResolvedCompose.of(ComposeFile.parse(TrialArguments.given(spec, "compose")));
       notes.println("looking for test commands in the images");
       notes.flush();
-      List<String> nodes =
-          TestServices.usualNodes(compose.tree(), compose.imagesOnThisMachine()::get);
+      List<String> nodes = TestServices.usualNodes(compose.tree(), compose.imagesForDocker()::get);
       if (anyGiven("services")) {
         return plan;
       }

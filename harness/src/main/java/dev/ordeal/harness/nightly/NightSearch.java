@@ -1,7 +1,6 @@
 package dev.ordeal.harness.nightly;
 
 import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
@@ -52,7 +51,10 @@ record NightSearch(
             .orElse(Long.MAX_VALUE),
         fields.optional("time-limit").map(Value::length),
         fields.optional("stop-after").map(NightSearch::count).orElse(Integer.MAX_VALUE),
-        fields.optional("threads").map(NightSearch::count).orElse(WorkerHost.threads()));
+        fields
+            .optional("threads")
+            .map(NightSearch::count)
+            .orElse(Runtime.getRuntime().availableProcessors()));
   }
 
   private static void checkSetting(Value value) {

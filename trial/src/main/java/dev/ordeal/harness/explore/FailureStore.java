@@ -6,7 +6,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
-import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -270,7 +270,7 @@ public final class FailureStore {
       store(path, again, simulator, directory -> {});
     }
     Stored whole = stored.get(path);
-    int threads = path.walks() ? 1 : WorkerHost.threads();
+    int threads = path.walks() ? 1 : SimEnvironment.threads(space.target());
     try {
       Optional<Shrinker.Shrunk> shrunk =
           whole.outcome().failure().isEmpty()

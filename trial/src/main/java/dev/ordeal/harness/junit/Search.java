@@ -5,7 +5,6 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
@@ -333,8 +332,8 @@ public final class Search {
     return SimulationSearch.setting(test, "budget", Durations.text(budget), Durations::parse);
   }
 
-  private static int threads() {
-    return WorkerHost.threads();
+  private int threads() {
+    return SimEnvironment.threads(system());
   }
 
   private Target system() {

@@ -60,15 +60,21 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
       System.out.println(run.trialName() + ": Skipped: " + e.getMessage());
       throw new TestAbortedException(e.getMessage(), e);
     }
-    coverageAgent(request.test())
+    Optional<String> jacoco = coverageAgent(request.test());
+    if (jacoco.isPresent() && WorkerHost.engine().isPresent()) {
+      warn(
+          test,
+          run,
+          "JaCoCo does not count this test, since the simulation's container cannot write its file.");
+      jacoco = Optional.empty();
+    }
+    jacoco
         .flatMap(
             agent ->
-                WorkerHost.engine().isPresent()
-                    ? Optional.of("the simulation's container cannot write its file")
-                    : Heartbeat.during(
-                        "still in the run for JaCoCo",
-                        progress,
-                        () -> search.runWithoutFaults(simulator(test, List.of(agent)))))
+                Heartbeat.during(
+                    "still in the run for JaCoCo",
+                    progress,
+                    () -> search.runWithoutFaults(simulator(test, List.of(agent)))))
         .ifPresent(
             why -> System.out.println(run.trialName() + ": The run for JaCoCo failed: " + why));
     if (!outcome.passed()) {

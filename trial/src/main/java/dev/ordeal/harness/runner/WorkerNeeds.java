@@ -10,6 +10,7 @@ import dev.ordeal.harness.runner.WorkerChannel.Supplied;
 import dev.ordeal.harness.target.maven.MavenArtifacts;
 import dev.ordeal.simulator.linux.Unsimulated;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +36,14 @@ final class WorkerNeeds implements WorkerLauncher {
             .filter(file -> !file.startsWith(temporary) && !shared.contains(file))
             .toList();
     if (isInContainer && !unknown.isEmpty()) {
-      ask(new WorkerChannel.NeedFiles(texts(unknown)));
+      for (Path file : paths(ask(new WorkerChannel.NeedFiles(texts(unknown))))) {
+        if (!Files.exists(file)) {
+          throw new IOException(
+              "Docker does not show "
+                  + file
+                  + " to the simulation's container: move it into your project, in your home folder");
+        }
+      }
       shared.addAll(unknown);
     }
   }
@@ -73,7 +81,8 @@ final class WorkerNeeds implements WorkerLauncher {
   static WorkerChannel.Message supply(WorkerChannel.Need need) {
     try {
       if (need instanceof WorkerChannel.NeedFiles files) {
-        return new Supplied(files.paths(), List.of());
+        return new Supplied(
+            files.paths().stream().filter(path -> Files.exists(Path.of(path))).toList(), List.of());
       }
       if (need instanceof WorkerChannel.NeedJars jars) {
         return new Supplied(
@@ -93,6 +102,11 @@ final class WorkerNeeds implements WorkerLauncher {
           List.of(), List.of(ImageFetcher.build(build.context(), build.options()).digest()));
     } catch (EnvironmentException | IllegalStateException | IllegalArgumentException e) {
       return new WorkerChannel.Failed(TrialException.Kind.FAILED, e.getMessage(), false);
+    } catch (RuntimeException | LinkageError e) {
+      return new WorkerChannel.Failed(
+          TrialException.Kind.FAILED,
+          "Ordeal has failed to get an image or a library: " + e,
+          false);
     }
   }
 

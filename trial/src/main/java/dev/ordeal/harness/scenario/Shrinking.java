@@ -1,7 +1,6 @@
 package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.runner.TrialSimulator;
 import java.util.function.BooleanSupplier;
 
@@ -21,7 +20,8 @@ public final class Shrinking {
         failing
             .expectedFailure()
             .orElseThrow(() -> new IllegalArgumentException("the scenario expects no failure"));
-    Shrinker.Limits limits = new Shrinker.Limits(runsMax, enough, WorkerHost.threads());
+    Shrinker.Limits limits =
+        new Shrinker.Limits(runsMax, enough, Runtime.getRuntime().availableProcessors());
     try {
       RunOutcome outcome = RunOutcome.of(failing.plan(), RunOutcome.Runner.of(failing, simulator));
       return outcome.shows(expected)

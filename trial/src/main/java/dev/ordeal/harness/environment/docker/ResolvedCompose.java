@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageCache;
 import dev.ordeal.harness.environment.image.ImageName;
 import dev.ordeal.harness.environment.image.SavedArchives;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.history.text.Sha256;
 import java.nio.file.Path;
@@ -107,10 +108,16 @@ public final class ResolvedCompose {
     return images(ImageFinder.in(folder(), progress), progress);
   }
 
-  /** The same for a trial on Docker, which needs no worker. */
-  public Map<String, CachedImage> imagesOnThisMachine() throws EnvironmentException {
+  /**
+   * The same for a trial on Docker, which needs a worker's volume only where this machine cannot
+   * hold images.
+   */
+  public Map<String, CachedImage> imagesForDocker() throws EnvironmentException {
     return images(
-        ImageFinder.in(ImageCache.onThisMachine(), folder(), LaunchProgress.NONE),
+        ImageFinder.in(
+            WorkerHost.isLinux() ? ImageCache.onThisMachine() : ImageCache.ofThisUser(),
+            folder(),
+            LaunchProgress.NONE),
         LaunchProgress.NONE);
   }
 

@@ -118,7 +118,7 @@ public final class ImageCache {
               .orElseThrow(() -> ImageRefusal.damaged("the image is missing"));
       if (!image.canBeSimulated()) {
         throw new ImageRefusal(
-            "it is for %s, but the simulation runs only %s on this machine, and cannot emulate another processor"
+            "it is for %s, but the simulation runs only %s on this machine: pull or build it with --platform %<s"
                 .formatted(image.platform(), SavedImage.simulatedPlatform()));
       }
       if (find(image.digest()).isEmpty()) {

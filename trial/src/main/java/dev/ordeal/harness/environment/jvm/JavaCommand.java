@@ -66,16 +66,13 @@ record JavaCommand(
    * @throws IllegalArgumentException with one line, if it has an option that cannot be simulated
    */
   static JavaCommand parse(Launch launch, Path home) {
-    return parse(
-        launch,
-        home,
-        text -> {
-          SharedFiles.willRead(
-              Stream.of(text.split(File.pathSeparator, -1))
-                  .map(entry -> home.resolve(entry.replaceFirst("\\*$", "")))
-                  .toList());
-          return entries(text, home);
-        });
+    return parse(launch, home, text -> sharedEntries(text, home));
+  }
+
+  private static List<Path> sharedEntries(String classPath, Path home) {
+    List<Path> entries = entries(classPath, home);
+    SharedFiles.willRead(entries);
+    return entries;
   }
 
   /** The same with another reader for the text of a class path. */
@@ -114,18 +111,6 @@ record JavaCommand(
       }
     }
     throw new IllegalArgumentException("its command names no main class: " + launch.command());
-  }
-
-  /**
-   * Returns the files that a command names by absolute paths, such as jars, agents and files of
-   * settings.
-   */
-  static List<Path> namedFiles(Launch launch) {
-    return words(launch).stream()
-        .flatMap(word -> Stream.of(word.split("[=:,@]", -1)))
-        .filter(part -> part.matches("/.+\\.\\w+"))
-        .map(Path::of)
-        .toList();
   }
 
   static boolean isJava(Launch launch) {

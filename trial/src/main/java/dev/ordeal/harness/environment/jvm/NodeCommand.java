@@ -12,8 +12,10 @@ import dev.ordeal.simulator.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /**
  * How a simulated node is started: within this JVM if its command is {@code java}, else as a Linux
@@ -72,7 +74,13 @@ interface NodeCommand {
       throws EnvironmentException {
     Path home = view.directory();
     if (JavaCommand.isJava(launch)) {
-      SharedFiles.willRead(JavaCommand.namedFiles(launch));
+      SharedFiles.willRead(
+          SharedFiles.namedIn(
+              Stream.of(
+                      JavaCommand.words(launch),
+                      launch.environment().values(),
+                      launch.files().values())
+                  .flatMap(Collection::stream)));
       return new OfJava(launch, JavaCommand.parse(launch, home), home, world);
     }
     return LinuxCommand.of(target, view);

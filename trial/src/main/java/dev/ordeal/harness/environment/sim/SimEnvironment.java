@@ -14,6 +14,7 @@ import dev.ordeal.harness.environment.jvm.StartsItsNodes;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.environment.stdio.StdioDeployment;
 import dev.ordeal.harness.environment.traced.TracedHost;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Target;
@@ -195,6 +196,13 @@ public final class SimEnvironment implements Environment {
     return environment instanceof SimEnvironment
         && runsJavaPrograms(target)
         && !Simulation.isAvailable();
+  }
+
+  /** Returns how many trials of a target run at once by default. */
+  public static int threads(Target target) {
+    return runsJavaPrograms(target)
+        ? WorkerHost.threads()
+        : Runtime.getRuntime().availableProcessors();
   }
 
   /** Returns whether the simulation runs the target's nodes as Java programs. */

@@ -1,12 +1,10 @@
 package dev.ordeal.harness.environment.worker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.installed.CommandResult;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.installed.UserCache;
-import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.SimulatorJvm;
 import java.io.IOException;
@@ -34,9 +32,10 @@ public final class WorkerEngine {
    */
   private static final Pattern OF_MACHINE =
       Pattern.compile(
-          "PATH|TMPDIR|LANG|(LC|LD|DYLD|DOCKER|BASH|SOCAT|XDG)_.*|SHELLOPTS|(_|JDK_)JAVA_OPTIONS|JAVA_TOOL_OPTIONS|.*\\s.*");
+          "PATH|TMPDIR|LANG|LC_.*|LD_(PRELOAD|LIBRARY_PATH)|BASH_(ENV|FUNC_.*)|XDG_CACHE_HOME|SHELLOPTS|(_|JDK_)JAVA_OPTIONS|JAVA_TOOL_OPTIONS|.*\\s.*");
 
   private static Optional<WorkerEngine> found = Optional.empty();
+  private static Optional<IOException> missing = Optional.empty();
 
   private final Path socket;
   private final Architecture architecture;
@@ -45,50 +44,57 @@ public final class WorkerEngine {
   private final long memory;
   private Optional<String> image = Optional.empty();
 
-  private WorkerEngine(Path socket, JsonNode info) throws IOException {
-    String processor = info.path("Architecture").asText();
+  private WorkerEngine(Path socket) throws IOException {
+    // Not as JSON, since this runs before a project's old Jackson is replaced.
+    String[] info =
+        DockerCommand.query(
+                "{{.Architecture}} {{.NCPU}} {{.MemTotal}} {{.SecurityOptions}}", "info")
+            .split(" ", 4);
+    String processor = info[0];
     this.socket = socket;
     this.architecture =
         Architecture.named(processor)
             .orElseThrow(
                 () ->
                     new IOException("its processor " + processor + " is neither x86-64 nor arm64"));
-    this.isRootless =
-        info.path("SecurityOptions")
-            .valueStream()
-            .anyMatch(each -> each.asText().equals("name=rootless"));
-    this.cores = info.path("NCPU").asInt();
-    this.memory = info.path("MemTotal").asLong();
+    this.cores = Integer.parseInt(info[1]);
+    this.memory = Long.parseLong(info[2]);
+    this.isRootless = info[3].contains("name=rootless");
   }
 
   /** Fails with the end of a sentence that begins "it needs Docker, but". */
   static synchronized WorkerEngine find() throws IOException {
-    if (found.isEmpty()) {
-      if (ProgramPath.folderOf(
-              "docker", ProgramPath.folders(System.getenv().getOrDefault("PATH", "")))
-          .isEmpty()) {
-        throw new IOException("the command docker is missing: install Docker");
+    if (found.isEmpty() && missing.isEmpty()) {
+      try {
+        found = Optional.of(ask());
+      } catch (IOException e) {
+        missing = Optional.of(e);
       }
-      String address = DockerCommand.query("{{.Endpoints.docker.Host}}", "context", "inspect");
-      if (!address.startsWith(UNIX)) {
-        throw new IOException(
-            "the engine at "
-                + address
-                + " may not see this machine's files: choose a local one with DOCKER_HOST");
-      }
-      Path socket = Path.of(address.substring(UNIX.length()));
-      if (DockerCommand.run("version").exitCode() != 0) {
-        throw new IOException(
-            Files.exists(socket) && !Files.isWritable(socket)
-                ? "you have no access to " + socket + ": join its group"
-                : "no engine answers at " + socket + ": start Docker");
-      }
-      found =
-          Optional.of(
-              new WorkerEngine(
-                  socket, Json.JSON.readTree(DockerCommand.query("{{json .}}", "info"))));
     }
-    return found.get();
+    return found.orElseThrow(missing::get);
+  }
+
+  private static WorkerEngine ask() throws IOException {
+    if (ProgramPath.folderOf(
+            "docker", ProgramPath.folders(System.getenv().getOrDefault("PATH", "")))
+        .isEmpty()) {
+      throw new IOException("the command docker is missing: install Docker");
+    }
+    String address = DockerCommand.query("{{.Endpoints.docker.Host}}", "context", "inspect");
+    if (!address.startsWith(UNIX)) {
+      throw new IOException(
+          "the engine at "
+              + address
+              + " may not see this machine's files: choose a local one with DOCKER_HOST");
+    }
+    Path socket = Path.of(address.substring(UNIX.length()));
+    if (DockerCommand.run("version").exitCode() != 0) {
+      throw new IOException(
+          Files.exists(socket) && !Files.isWritable(socket)
+              ? "you have no access to " + socket + ": join its group"
+              : "no engine answers at " + socket + ": start Docker");
+    }
+    return new WorkerEngine(socket);
   }
 
   Architecture architecture() {

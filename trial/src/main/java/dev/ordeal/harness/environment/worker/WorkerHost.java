@@ -103,7 +103,7 @@ public final class WorkerHost {
     }
   }
 
-  static boolean isLinux() {
+  public static boolean isLinux() {
     return System.getProperty("os.name").equals("Linux");
   }
 

@@ -25,7 +25,7 @@ final class WorkerImage {
     String dockerfile = resource("worker.Dockerfile");
     String reference =
         "%s:%s-%.12s".formatted(NAME, architecture.dockerName(), Sha256.hex(dockerfile));
-    if (DockerCommand.run("image", "inspect", reference).exitCode() == 0) {
+    if (exists(reference)) {
       return reference;
     }
     System.err.println("building image " + NAME + " (once)");
@@ -43,7 +43,7 @@ final class WorkerImage {
                       "--tag=" + reference,
                       context.path().toString())),
               BUILD_LIMIT);
-      if (build.exitCode() != 0) {
+      if (!exists(reference)) {
         Path log = Files.write(UserCache.folder("worker-image.log"), build.lines());
         throw new IOException(
             "cannot build image %s, which needs debian:trixie-slim and Debian's packages: see %s"
@@ -53,6 +53,10 @@ final class WorkerImage {
     } finally {
       context.delete();
     }
+  }
+
+  private static boolean exists(String reference) throws IOException {
+    return DockerCommand.run("image", "inspect", reference).exitCode() == 0;
   }
 
   static String resource(String name) throws IOException {

@@ -32,13 +32,36 @@ record WorkerMounts(List<Path> readOnly, List<Path> writable) {
 
   /** Returns the project, the class path and the {@link SharedFiles}. */
   static WorkerMounts ofThisJvm() {
+    List<Path> project = new ArrayList<>(ClassPath.ofThisProgram().files());
+    Stream.of(SimulatorJvm.classPath().split(File.pathSeparator, -1))
+        .map(Path::of)
+        .forEach(project::add);
+    project.add(Path.of(""));
+    SharedFiles.willRead(project);
+    SharedFiles.willRead(List.of(home().resolve(".testcontainers.properties")));
     SharedFiles.willRead(
-        Stream.of(SimulatorJvm.classPath().split(File.pathSeparator, -1)).map(Path::of).toList());
-    SharedFiles.willRead(ClassPath.ofThisProgram().files());
-    SharedFiles.willRead(List.of(Path.of(""), home().resolve(".testcontainers.properties")));
+        SharedFiles.namedIn(SimulatorJvm.inheritedOptions().stream()).stream()
+            .filter(path -> path.startsWith(home()) && !isGeneral(path))
+            .toList());
     return of(
         SharedFiles.read(),
-        Stream.concat(Stream.of(cache()), SharedFiles.stores().stream()).toList());
+        Stream.concat(Stream.of(cache()), apartFrom(project, SharedFiles.stores())).toList());
+  }
+
+  /**
+   * Leaves out a store that holds the user's own files, as with {@code --store .}. Its runs are
+   * mounted one by one.
+   */
+  static Stream<Path> apartFrom(List<Path> project, List<Path> stores) {
+    List<Path> own = withTargets(project).toList();
+    return stores.stream()
+        .filter(
+            store ->
+                withTargets(List.of(store))
+                    .noneMatch(
+                        folder ->
+                            isGeneral(folder)
+                                || own.stream().anyMatch(file -> file.startsWith(folder))));
   }
 
   static WorkerMounts of(List<Path> read, List<Path> written) {
@@ -53,18 +76,33 @@ record WorkerMounts(List<Path> readOnly, List<Path> writable) {
   /** Leaves out missing files, and adds the targets of links. */
   private static Stream<Path> withTargets(List<Path> paths) {
     return paths.stream()
-        .flatMap(
-            path -> {
-              try {
-                return Stream.of(path.toAbsolutePath().normalize(), path.toRealPath());
-              } catch (IOException missing) {
-                return Stream.empty();
-              }
-            });
+        .map(path -> path.toAbsolutePath().normalize())
+        // The engine resolves /etc/localtime itself; a Mac does not share its target.
+        .flatMap(path -> path.startsWith("/etc") ? Stream.of(path) : hops(path))
+        .filter(Files::exists);
+  }
+
+  /** Returns a path, and what it becomes as each of its links is followed. */
+  private static Stream<Path> hops(Path path) {
+    try {
+      for (int count = 1; count <= path.getNameCount(); count++) {
+        Path link = path.getRoot().resolve(path.subpath(0, count));
+        if (Files.isSymbolicLink(link) && Files.exists(link)) {
+          Path next =
+              link.resolveSibling(Files.readSymbolicLink(link))
+                  .resolve(link.relativize(path))
+                  .normalize();
+          return Stream.concat(Stream.of(path), hops(next));
+        }
+      }
+      return Stream.of(path);
+    } catch (IOException gone) {
+      return Stream.empty();
+    }
   }
 
   /**
-   * Returns the checkout or the repository of jars around a file. Any other jar brings its folder,
+   * Returns the project or the repository of jars around a file. Any other jar brings its folder,
    * for the class path in its manifest.
    */
   private static Path widened(Path file) {
@@ -72,7 +110,9 @@ record WorkerMounts(List<Path> readOnly, List<Path> writable) {
     for (Path folder = file.getParent();
         folder != null && !isGeneral(folder);
         folder = folder.getParent()) {
-      if (Files.exists(folder.resolve(".git"))
+      if (Stream.of(".git", "pom.xml", "settings.gradle", "settings.gradle.kts")
+              .map(folder::resolve)
+              .anyMatch(Files::exists)
           || folder.endsWith(".m2/repository")
           || folder.endsWith(".gradle/caches")
           || (folder.equals(file.getParent()) && file.toString().endsWith(".jar"))) {

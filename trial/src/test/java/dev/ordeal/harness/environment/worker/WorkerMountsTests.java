@@ -77,4 +77,21 @@ class WorkerMountsTests {
       }
     }
   }
+
+  @Test
+  void each_link_of_a_chain_is_mounted() throws Exception {
+    Path middle = Files.createSymbolicLink(root.resolve("middle"), folder("real"));
+    Path link = Files.createSymbolicLink(folder("project").resolve("conf"), middle);
+    assertThat(WorkerMounts.of(List.of(folder("project"), link), List.of()).readOnly())
+        .containsExactly(middle, folder("project"), folder("real"));
+  }
+
+  @Test
+  void a_store_that_holds_the_users_files_is_not_writable() throws Exception {
+    assertThat(
+            WorkerMounts.apartFrom(
+                List.of(folder("target/classes")),
+                List.of(root, folder("target"), folder("target/run"))))
+        .containsExactly(folder("target/run"));
+  }
 }
