@@ -11,6 +11,7 @@
     !{var table = new dev.ordeal.report.search.RecoveryTable(search.recovery());}
     <section id="recovery">
     <h2>Time until the tests passed again</h2>
+    <div class="scroll recovery">
     <table class="cards">
     <thead><tr><th>Service</th>@for(var fault : table.faults())<th>${fault}</th>@endfor</tr></thead>
     <tbody>
@@ -25,6 +26,7 @@
     @endfor
     </tbody>
     </table>
+    </div>
     @for(var remark : table.remarks())
         <p>${remark}</p>
     @endfor
