@@ -1,6 +1,5 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.ImageJava;
@@ -78,7 +77,7 @@ record JdkCheck(ShortcutCheck check, Strategy.Choice trial, SearchListener liste
 
   /** One valid run is enough for a search. */
   private boolean agrees(RunOutcome seen) throws TrialException {
-    boolean isValid = isValid(seen);
+    boolean isValid = seen.isValid();
     if (isValid && check.shortcuts().hasPassedOnOwnJvms()) {
       return true;
     }
@@ -86,18 +85,14 @@ record JdkCheck(ShortcutCheck check, Strategy.Choice trial, SearchListener liste
     Scenario tried = isValid ? firstRound(lines) : lines;
     RunOutcome own =
         RunOutcome.unconfirmed(onOwnJvms(tried.plan()), RunOutcome.Runner.of(tried, check.quick()));
-    if (isValid && isValid(own)) {
+    if (isValid && own.isValid()) {
       check.shortcuts().passedOnOwnJvms(trial.path(), listener);
     }
     own.failure()
         .ifPresent(
             failure ->
                 note("failed in a short run on the image's own JVM (" + failure.name() + ")"));
-    return isValid(own) == isValid && own.failure().isEmpty();
-  }
-
-  private static boolean isValid(RunOutcome outcome) {
-    return outcome.run().filter(run -> run.verdict().status() == Verdict.Status.VALID).isPresent();
+    return own.isValid() == isValid && own.failure().isEmpty();
   }
 
   /** Only a walk of clients can end early; tests need their later steps for a verdict. */

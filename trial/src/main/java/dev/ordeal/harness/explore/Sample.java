@@ -1,6 +1,5 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -33,6 +32,6 @@ record Sample(Strategy.Choice trial, RunOutcome outcome, Set<Shortcut> used) {
   }
 
   boolean isValid() {
-    return outcome.run().filter(run -> run.verdict().status() == Verdict.Status.VALID).isPresent();
+    return outcome.isValid();
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.scenario;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.LivenessFailure;
@@ -100,5 +101,9 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
         .map(test -> test.repeating(done.history()))
         .map(target -> plan.change().target(target).nodes(target.nodeNames(1).size()).plan())
         .orElse(plan);
+  }
+
+  public boolean isValid() {
+    return run().filter(each -> each.verdict().status() == Verdict.Status.VALID).isPresent();
   }
 }

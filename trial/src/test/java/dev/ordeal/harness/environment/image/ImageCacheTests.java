@@ -297,4 +297,21 @@ class ImageCacheTests {
       } while (System.in.read() >= 0);
     }
   }
+
+  @Test
+  void an_index_has_all_attributes_and_the_certificates() throws Exception {
+    CachedImage image =
+        load(
+            image(
+                new TestTar().file("tls/ca.pem", "small"),
+                new TestTar().file("tls/CA.pem", "large").file("server", "code")));
+    Path written = Files.createDirectory(folder.resolve("index"));
+    Unpacking.writeIndex(image.files(), written);
+
+    ImageFiles index = Unpacking.read(image.digest(), written).files();
+    assertThat(index.attributes()).isEqualTo(image.files().attributes());
+    assertThat(Files.readString(index.root().resolve("tls/ca.pem"))).isEqualTo("small");
+    assertThat(Files.readString(index.root().resolve("tls/CA.pem"))).isEqualTo("large");
+    assertThat(index.root().resolve("server")).doesNotExist();
+  }
 }
