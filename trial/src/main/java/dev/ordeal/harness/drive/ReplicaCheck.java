@@ -208,7 +208,9 @@ final class ReplicaCheck {
         });
   }
 
-  /** A store of quorums may leave an old value at a minority for good, so this needs a promise. */
+  /**
+   * A quorum store may keep an old value on a minority, so a difference fails only with a promise.
+   */
   private Result ofCopies() {
     TargetAbilities abilities = TargetAbilities.of(trial.target());
     Optional<Violation> difference = copies.difference();
@@ -222,10 +224,10 @@ final class ReplicaCheck {
           Optional.empty());
     }
     String advice =
-        ". That is no failure, because the target does not promise equal copies; this would: "
+        ". This is not a failure, because the target does not promise equal copies. To promise them, add "
             + (abilities.has(PromisingTarget.class)
-                ? "one-log: true"
-                : "SearchableTarget's replicatesOneLog() { return true; }");
+                ? "to the target file: one-log: true"
+                : "to your SearchableTarget: replicatesOneLog() { return true; }");
     return new Result(
         Optional.empty(),
         Optional.empty(),

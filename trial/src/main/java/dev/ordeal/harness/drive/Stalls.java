@@ -95,14 +95,14 @@ public final class Stalls {
         && abilities.survives().orElse(Survives.ONE) == Survives.ONE) {
       unpromised =
           Optional.of(
-              "%s were a majority, but served no %s for %s s. That is no failure, because the target does not promise it; this would: %s"
+              "%s were a majority, but served no %s for %s s. This is not a failure, because the target does not promise it. To promise it, add %s"
                   .formatted(
                       String.join(" ", in),
                       what,
                       TimeUnit.NANOSECONDS.toSeconds(liveness.failoverNanos()),
                       abilities.has(DescribedTarget.class)
-                          ? "survives: {nodes: minority}"
-                          : "SearchableTarget's servesWithMajority() { return true; }"));
+                          ? "to the target file: survives: {nodes: minority}"
+                          : "to your SearchableTarget: servesWithMajority() { return true; }"));
     }
   }
 

@@ -94,11 +94,10 @@ public final class CoveragePlan {
   private boolean hasRunSingleNode;
 
   /**
-   * The turns so far. Usual walks and sweeps get a head start, since they find bugs of recovery
-   * soonest.
+   * The turns so far. One extra usual walk comes first, because a slow system may get no second
+   * trial, and a walk of elections aims at no events.
    */
-  private final Map<Turn, Integer> turns =
-      new EnumMap<>(Map.of(Turn.USUAL, -3, Turn.UNTRIED, -1, Turn.ELECTIONS, 1));
+  private final Map<Turn, Integer> turns = new EnumMap<>(Map.of(Turn.USUAL, -1));
 
   CoveragePlan(ExplorationSpace space, Function<SeedPath.Kind, SeedPath> seeds) {
     this.space = space;

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Prints the status of long work after every ten seconds without output. Thread-safe.
+ * Prints a status line whenever a long task has been silent for ten seconds. Thread-safe.
  *
  * <p>This type is internal.
  */
@@ -32,7 +32,7 @@ public final class Heartbeat implements AutoCloseable {
     printedNanos = startNanos;
   }
 
-  /** Starts one in a thread of its own. */
+  /** Starts a heartbeat on a background thread. */
   public static Heartbeat start(String status, Consumer<String> out) {
     Heartbeat heartbeat = new Heartbeat(status, out, System::nanoTime);
     heartbeat.ticker.schedule(
@@ -47,7 +47,7 @@ public final class Heartbeat implements AutoCloseable {
     return heartbeat;
   }
 
-  /** Does work whose status stays the same. */
+  /** Runs a task, and prints a fixed status while it lasts. */
   public static <T> T during(String status, Consumer<String> out, Supplier<T> work) {
     Heartbeat heartbeat = start(status, out);
     try (heartbeat) {
@@ -59,7 +59,7 @@ public final class Heartbeat implements AutoCloseable {
     status = words;
   }
 
-  /** Notes that there is other output. */
+  /** Restarts the ten seconds; call it after printing anything else. */
   public synchronized void postpone() {
     printedNanos = clock.getAsLong();
   }

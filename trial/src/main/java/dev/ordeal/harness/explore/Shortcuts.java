@@ -35,9 +35,14 @@ public final class Shortcuts {
   private static final Comparator<Sample> CHEAPEST =
       MOST_RELEVANT.thenComparingDouble(sample -> -price(sample));
 
-  /** A shortcut can change only the code that a run has reached. */
+  /**
+   * A shortcut can change only the code that a run has reached. Walks of elections come last,
+   * because a repeat would load new classes at each of their many restarts.
+   */
   private final Comparator<Sample> mostTelling =
-      MOST_RELEVANT.thenComparingDouble(sample -> uncomparedMessages(sample) / price(sample));
+      MOST_RELEVANT
+          .thenComparing(sample -> sample.trial().path().kind() != SeedPath.Kind.ELECTIONS)
+          .thenComparingDouble(sample -> uncomparedMessages(sample) / price(sample));
 
   private final BitSet comparedMessages = new BitSet();
   private final List<String> notes = new ArrayList<>();

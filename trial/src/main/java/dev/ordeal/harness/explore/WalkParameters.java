@@ -12,6 +12,7 @@ import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.SetWorkload;
 import dev.ordeal.workload.TransactionWorkloads;
 import dev.ordeal.workload.WatchWorkload;
@@ -119,7 +120,9 @@ record WalkParameters(
         : plan;
   }
 
-  /** Its rounds combine cuts, restarts and slow links, so it gets all that the space has. */
+  /**
+   * A walk of elections combines cuts, restarts and delays, so it gets every one that is allowed.
+   */
   private TrialPlan ofElections(ExplorationSpace space) {
     WalkActionDraw actions = WalkActionDraw.of(space, target, nodes, seed);
     List<String> all =
@@ -133,12 +136,15 @@ record WalkParameters(
   }
 
   TrialPlan plan(ExplorationSpace space, WalkText walk) {
-    int clients = walk.kind() == WalkText.Kind.ELECTIONS ? WalkText.CLIENTS_OF_ELECTIONS : 2;
+    boolean elects = walk.kind() == WalkText.Kind.ELECTIONS;
+    int clients = elects ? WalkText.CLIENTS_OF_ELECTIONS : 2;
+    // Elections leave many writes without an answer, which could explain any value of a shared key.
+    int operations = elects && space.workload() instanceof RegisterWorkload ? 1 : perKey;
     return Trial.named("explore")
         .target(target)
         .on(world)
         .nodes(nodes)
-        .workload(space.workload(Map.of("keys", 1, "ops-per-key", perKey)))
+        .workload(space.workload(Map.of("keys", 1, "ops-per-key", operations)))
         .nemesis(NemesisText.of(walk, space.known(), RoleTarget.aims(target)))
         .timeLimit(Duration.ofHours(1))
         .clients(clients * RoleTarget.servingClients(target, target.nodeNames(nodes)).size())
@@ -149,14 +155,17 @@ record WalkParameters(
         .plan();
   }
 
-  /** A quarter of the walks with power failures get the disk that loses renames. */
+  /** A quarter of the walks with power failures get a disk that undoes unsynced renames. */
   private Environment worldOf(WalkText walk, ExplorationSpace space) {
     return space.isOfJavaPrograms() && walk.faults().contains("power") && seed % 4 == 0
         ? world.with(Map.of(DiskModel.SETTING, DiskModel.POSIX.toString())).with(space.world())
         : world;
   }
 
-  /** A search has few long walks, so each gets every way to take a node out, and resets. */
+  /**
+   * A search has few long walks, so each gets connection resets and every fault that takes a node
+   * out.
+   */
   private Stream<String> faultsOfLong(ExplorationSpace space) {
     List<String> all = new ArrayList<>(faults);
     space.walkFaults().stream().filter(WalkText.WAYS::contains).forEach(all::add);
@@ -168,7 +177,7 @@ record WalkParameters(
     return all.stream().distinct();
   }
 
-  /** With few kinds of fault, a trial gets far with each. */
+  /** Draws only a few kinds of fault, so that a trial injects each of them often. */
   private static List<String> faults(List<String> from, SplittableRandom random) {
     List<String> faults = new ArrayList<>();
     while (faults.stream().noneMatch(WalkText.WAYS::contains)) {

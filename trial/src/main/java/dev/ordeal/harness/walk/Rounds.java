@@ -272,7 +272,7 @@ final class Rounds implements Walk.Steps {
       deposition =
           Optional.of(
               halves.isPresent() && !outages.areTooCostly() && draw.oneIn(3)
-                  ? succession()
+                  ? succession(Term.drawSequence(draw))
                   : Deposition.ofLeader(nodes, position, draw));
     } else {
       staircase();
@@ -304,15 +304,23 @@ final class Rounds implements Walk.Steps {
     }
   }
 
+  /**
+   * The last rounds of a walk of elections are the textbook sequences, and the others are drawn.
+   */
   private void elect() {
     gather();
-    boolean hasOneTerm = (draw.has(Way.CUT) || draw.has(Way.PAUSE)) && draw.oneIn(5);
-    deposition =
-        Optional.of(hasOneTerm ? Deposition.ofLeader(nodes, position, draw) : succession());
+    int drawnRounds = walk.text().roundsMax() - Term.TEXTBOOK.size();
+    if (rounds > drawnRounds) {
+      deposition = Optional.of(succession(Term.TEXTBOOK.get(rounds - drawnRounds - 1)));
+    } else if ((draw.has(Way.CUT) || draw.has(Way.PAUSE)) && draw.oneIn(4)) {
+      deposition = Optional.of(Deposition.ofLeader(nodes, position, draw));
+    } else {
+      deposition = Optional.of(succession(Term.drawSequence(draw)));
+    }
   }
 
-  private LeaderRound succession() {
-    return new Succession(nodes, position, draw, this::firstQuorum);
+  private LeaderRound succession(List<Term> terms) {
+    return new Succession(nodes, position, draw, this::firstQuorum, terms);
   }
 
   /** Lets a minority miss many writes, so that it needs a snapshot in the next round. */

@@ -2,11 +2,14 @@ package dev.ordeal.harness.walk;
 
 import static dev.ordeal.harness.walk.Rounds.without;
 
+import dev.ordeal.harness.walk.Term.Restart;
+import dev.ordeal.harness.walk.Term.Stage;
 import dev.ordeal.harness.walk.WalkStep.Part;
 import dev.ordeal.harness.walk.WalkStep.Way;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -19,48 +22,58 @@ import java.util.stream.Stream;
  * length, so that the term can end between any two of them.
  */
 final class Succession extends LeaderRound {
-  /** {@link WalkStep.AwaitElection} ends within the first hop, and two fit into usual time-outs. */
+  /** Longer than {@link WalkStep.AwaitElection} takes to react, and far below usual time-outs. */
   private static final long HOP_NANOS = 50 * MILLI;
 
   private static final WalkStep HOP = new WalkStep.Wait(HOP_NANOS);
 
+  /** TCP needs this long after a heal to deliver the messages that the cut held back. */
+  private static final WalkStep RETRANSMISSION = new WalkStep.Wait(250 * MILLI);
+
   /** A node also syncs when it starts or steps down, and votes may be split. */
   private static final int WAITS_MAX = 5;
 
-  /** How far a candidate gets. */
-  private enum Stage {
-    /** The votes are in flight. A cut holds them back until a later term. */
-    VOTED,
-    /** It has won, and no other node knows. */
-    ELECTED,
-    /** The voters have acknowledged its first entries. */
-    COPYING,
-    /** It has answered clients. */
-    SERVING
-  }
-
   private final UnaryOperator<List<String>> firstQuorum;
-  private final boolean interrupts;
-  private int termsLeft;
+  private final Iterator<Term> terms;
+  private final boolean delaysVotes;
 
   /** Begins a round; {@code firstQuorum} picks a bare majority from nodes in a preferred order. */
   Succession(
       List<String> nodes,
       Walk.Position position,
       StepDraw draw,
-      UnaryOperator<List<String>> firstQuorum) {
+      UnaryOperator<List<String>> firstQuorum,
+      List<Term> terms) {
     super(nodes, position, draw);
     this.firstQuorum = firstQuorum;
-    this.interrupts = draw.oneIn(2);
-    this.termsLeft = 3 + draw.below(3);
-    phase = () -> watch(leader -> depose(leader, Stage.SERVING));
+    this.terms = terms.iterator();
+    this.delaysVotes = terms.stream().anyMatch(term -> term.end() == Stage.VOTED);
+    phase = () -> watch(terms.get(0).end() == Stage.SERVING ? this::depose : this::leaveBehind);
   }
 
-  private List<WalkStep> depose(List<String> leader, Stage reached) {
+  /**
+   * Lets a minority miss a write, so that only one node of the next majority can win. A split vote
+   * would leave no winner to interrupt.
+   */
+  private List<WalkStep> leaveBehind(List<String> leader) {
+    List<String> order = draw.shuffled(nodes);
+    order.sort(Comparator.comparing(node -> !leader.contains(node)));
+    List<String> behind = without(nodes, firstQuorum.apply(order));
+    phase = () -> depose(leader);
+    return behind.isEmpty()
+        ? more()
+        : List.of(new WalkStep.Out(draw.restartIfAny(), behind), new WalkStep.Write(leader), HOP);
+  }
+
+  private List<WalkStep> depose(List<String> leader) {
+    if (!terms.hasNext()) {
+      return deliverVotes();
+    }
+    Term term = terms.next();
+    Restart restart = draw.mayRestart() ? term.restart() : Restart.NONE;
+    boolean stays = restart == Restart.LEADER;
     List<String> in = position.in();
     List<String> order = draw.shuffled(nodes);
-    // A leader that restarts and stays is the only source of its last writes.
-    boolean stays = reached == Stage.SERVING && draw.mayRestart() && draw.oneIn(5);
     order.sort(
         Comparator.<String, Boolean>comparing(in::contains)
             .thenComparing(node -> leader.contains(node) != stays));
@@ -72,36 +85,53 @@ final class Succession extends LeaderRound {
     List<WalkStep> steps = new ArrayList<>();
     if (!leaving.isEmpty()) {
       // Only a cut lets the leader go on, and keeps its messages for later.
-      boolean cuts = draw.allows(Way.CUT) && !draw.oneIn(reached == Stage.SERVING ? 4 : 8);
+      boolean cuts = draw.allows(Way.CUT) && !draw.oneIn(5);
       steps.add(new WalkStep.Out(cuts ? Way.CUT : draw.way(), leaving));
     }
-    if (!stays && reached != Stage.VOTED) {
-      // Only the leader stores these. One of its clients stays free for a read.
-      steps.addAll(
-          Collections.nCopies(
-              draw.oneIn(3) ? draw.below(3) : WalkText.CLIENTS_OF_ELECTIONS - 1,
-              new WalkStep.Send(true, leader)));
+    if (!stays && term.uncommitted() > 0) {
+      steps.addAll(writes(term.uncommitted(), leader));
     }
     if (draw.has(Part.LINKS)) {
       steps.add(new WalkStep.Slow(Part.LINKS, nodes, HOP_NANOS));
     }
-    List<String> restarting = new ArrayList<>();
-    if (draw.mayRestart()) {
-      restarting.addAll(stays || draw.below(5) < 3 ? voters : List.of());
-      restarting.addAll(draw.oneIn(3) ? coming : List.of());
-    }
+    List<String> restarting =
+        switch (restart) {
+          case NONE -> List.of();
+          case VOTERS, LEADER -> voters;
+          case ALL -> next;
+        };
     if (!restarting.isEmpty()) {
       steps.add(new WalkStep.Out(draw.restartIfAny(), restarting));
     }
     steps.addAll(back(Stream.concat(restarting.stream(), coming.stream()).distinct().toList()));
-    Stage goal = nextGoal(reached);
-    phase = () -> awaitCandidate(goal, WAITS_MAX);
+    phase = () -> awaitCandidate(term.end(), WAITS_MAX);
     return steps;
   }
 
   /**
-   * Nodes that start together often stand for election together. Mostly the last one comes late.
+   * Ends the round. A candidate that wrongly wins with old votes does harm only if it gets writes.
    */
+  private List<WalkStep> deliverVotes() {
+    phase = List::of;
+    List<String> out = without(nodes, position.in());
+    List<WalkStep> steps = new ArrayList<>();
+    if (delaysVotes && !out.isEmpty()) {
+      steps.addAll(List.of(new WalkStep.Back(out), RETRANSMISSION));
+      steps.addAll(writes(Term.MANY, out));
+      steps.add(new WalkStep.Read(out));
+    }
+    return steps;
+  }
+
+  /** Sends them twice, because a client's first request after a restart finds a dead connection. */
+  private static List<WalkStep> writes(int count, List<String> to) {
+    List<WalkStep> once = Collections.nCopies(count, new WalkStep.Send(true, to));
+    return Stream.of(once, List.<WalkStep>of(new WalkStep.Wait(5 * MILLI)), once)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Usually delays the last node, because nodes that start together often split the vote. */
   private List<WalkStep> back(List<String> some) {
     int last = some.size() - 1;
     if (last < 0) {
@@ -116,16 +146,6 @@ final class Succession extends LeaderRound {
             HOP);
   }
 
-  /** The damage of an interrupted term shows only if another one commits writes. */
-  private Stage nextGoal(Stage reached) {
-    if (--termsLeft == 0 || !interrupts || (reached != Stage.SERVING && !draw.oneIn(3))) {
-      return Stage.SERVING;
-    }
-    return reached == Stage.ELECTED || draw.oneIn(5)
-        ? Stage.COPYING
-        : draw.any(List.of(Stage.VOTED, Stage.ELECTED));
-  }
-
   /** The candidate is the first node to store a new term, and its voters do so one hop later. */
   private List<WalkStep> awaitCandidate(Stage goal, int waitsLeft) {
     List<String> in = position.in();
@@ -135,7 +155,7 @@ final class Succession extends LeaderRound {
         () -> {
           List<String> candidate = busiest(in, signs);
           if (active.getAsLong() == 0) {
-            return withoutElection(candidate);
+            return withoutElection();
           }
           boolean awaitsWinner = active.getAsLong() > 1 && draw.has(Part.LINKS) && !draw.oneIn(4);
           phase =
@@ -148,20 +168,22 @@ final class Succession extends LeaderRound {
     return List.of(new WalkStep.AwaitElection(in));
   }
 
-  /** Seldom demands an answer: where this majority is stuck, every walk would report only that. */
-  private List<WalkStep> withoutElection(List<String> any) {
-    termsLeft = 0;
-    if (draw.oneIn(8)) {
-      return takeOver(any, Stage.SERVING);
-    }
+  /**
+   * Ends the round. It seldom waits for an answer: if a system often stalls here, that failure
+   * would end every walk and hide all others.
+   */
+  private List<WalkStep> withoutElection() {
     phase = List::of;
+    if (draw.oneIn(8)) {
+      return List.of(new WalkStep.Fast(), new WalkStep.Write(position.in()));
+    }
     return List.of(
         new WalkStep.Fast(), new WalkStep.Send(true, position.in()), HOP, new WalkStep.Back(nodes));
   }
 
   private List<WalkStep> takeOver(List<String> candidate, Stage goal) {
     List<String> in = position.in();
-    phase = termsLeft == 0 ? List::of : () -> depose(candidate, goal);
+    phase = () -> depose(candidate);
     WalkStep read = new WalkStep.Send(false, candidate);
     return switch (goal) {
       case VOTED -> more();

@@ -46,7 +46,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
   private static final String ELECTIONS = "walk:elections";
 
   /** The rounds of such a walk. */
-  public static final int ROUNDS_OF_ELECTIONS = 5;
+  public static final int ROUNDS_OF_ELECTIONS = 7;
 
   /** Its clients at each node in a search. Each write that a leader cannot commit blocks one. */
   public static final int CLIENTS_OF_ELECTIONS = 8;

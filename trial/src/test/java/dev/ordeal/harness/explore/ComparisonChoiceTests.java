@@ -96,6 +96,16 @@ class ComparisonChoiceTests {
     assertThat(shortcuts.hasUnchecked()).isFalse();
   }
 
+  @Test
+  void a_walk_of_elections_is_compared_only_if_no_other_run_is_left() {
+    addValid("w1", Shortcut.KEPT_CLASSES);
+    addValid("e1", Shortcut.KEPT_CLASSES);
+    assertThat(shortcuts.last().orElseThrow().trial().path()).hasToString("w1");
+
+    addValid("e2", Shortcut.KEPT_CLASSES);
+    assertThat(shortcuts.last().orElseThrow().trial().path()).hasToString("e2");
+  }
+
   private void addValid(String seed, Shortcut... used) {
     SeedPath path = SeedPath.parse(seed);
     TrialPlan plan = path.plan(space);

@@ -94,6 +94,21 @@ class CoveragePlanTests {
   }
 
   @Test
+  void a_usual_walk_comes_first_and_then_one_of_elections() {
+    assertThat(trials(space, 5))
+        .map(SeedPath::kind)
+        .startsWith(SeedPath.Kind.WALK, SeedPath.Kind.ELECTIONS);
+  }
+
+  @Test
+  void a_walk_of_elections_writes_each_key_once() {
+    assertThat(IntStream.range(1, 20).mapToObj(seed -> SeedPath.parse("e" + seed).plan(space)))
+        .allSatisfy(
+            plan ->
+                assertThat(plan.workload().settings().toJson()).containsEntry("ops-per-key", 1));
+  }
+
+  @Test
   void nearby_first_seeds_share_no_trial() {
     assertThat(
             Stream.of(1, 2, 3)
@@ -198,8 +213,12 @@ class CoveragePlanTests {
         .startsWith("walk:long,")
         .contains("kill", "partition", "pause", "reset");
     assertThat(plan.next(BOUNDS).kind()).isEqualTo(SeedPath.Kind.SHORT);
-    assertThat(plan.next(new Explorer.Bounds(1, 9, BOUNDS.time(), 1, 1)).kind())
-        .isEqualTo(SeedPath.Kind.LONG);
+    assertThat(
+            Stream.generate(() -> plan.next(new Explorer.Bounds(1, 9, BOUNDS.time(), 1, 1)))
+                .filter(path -> path.plan(space).nodes() > 1)
+                .findFirst())
+        .map(SeedPath::kind)
+        .contains(SeedPath.Kind.LONG);
   }
 
   @Test

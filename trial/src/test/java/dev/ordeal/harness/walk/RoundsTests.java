@@ -57,7 +57,8 @@ class RoundsTests {
       }
     }
 
-    assertThat((double) cluster.cost() / WalkText.COST_OF_LONG).isBetween(3.0, 3.3);
+    // Each half finishes its last round, which can have five terms.
+    assertThat((double) cluster.cost() / WalkText.COST_OF_LONG).isBetween(3.0, 3.5);
     assertThat((double) ofRestarts / cluster.cost()).isBetween(0.4, 0.6);
   }
 
@@ -93,6 +94,16 @@ class RoundsTests {
     assertThat(lines("walk:long,kill", 1, 0))
         .filteredOn(line -> line.startsWith("kill "))
         .hasSizeBetween(60, 240);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void every_walk_of_elections_writes_to_a_candidate_whose_votes_came_late(long seed) {
+    assertThat(String.join(";", lines("walk:elections,partition,delay", seed, 0)))
+        .containsPattern(
+            "cut (?<behind>n.);write n2;wait 0.05s;cut n2;delay[^;]*;back \\k<behind>;wait 0.05s;"
+                + "await-election (?<candidate>n.) n.;wait 0.05s;cut \\k<candidate>;"
+                + ".*;back \\k<candidate>;wait 0.25s;send write \\k<candidate>;");
   }
 
   @Test

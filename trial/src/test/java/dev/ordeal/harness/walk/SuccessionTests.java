@@ -19,11 +19,11 @@ class SuccessionTests {
       textBlock =
           """
     votes in flight        | await-election (n.) n.;hop;cut \\1;
-    a voter restarts       | await-election (n.) (n.);hop;hop;cut \\1;(send write \\1;)+delay[^;]*;kill \\2;
+    a voter restarts       | await-election (n.) (n.);hop;hop;cut \\1;(send write \\1;(wait[^;]*;)?)+delay[^;]*;kill \\2;
     a simultaneous start   | kill (n. n.);back \\1;hop;await-election
     a read in a takeover   | await-election (n.) n.;hop;hop;send read \\1;
     a read during a pause  | pause (n.);((?!back[^;]*\\1).)*;write n.;read \\1;
-    uncommitted writes     | cut (n.);(send write \\1;){7}
+    uncommitted writes     | cut (n.);(send write \\1;){6}wait 0.005s;(send write \\1;){6}
     """)
   void rounds_often_reach(String state, String steps) {
     assertThat(rounds("walk,kill,partition,pause,delay", Way.KILL, Way.CUT, Way.PAUSE))
@@ -56,13 +56,15 @@ class SuccessionTests {
               new RandomWalk(NODES, List.of(NODES), WalkText.parse(nemesis).orElseThrow(), 0, seed),
               cluster);
       draw.allowOnly(List.of(allowed));
-      Succession round = new Succession(NODES, cluster, draw, order -> order.subList(0, 2));
+      Succession round =
+          new Succession(
+              NODES, cluster, draw, order -> order.subList(0, 2), Term.drawSequence(draw));
       round.more().forEach(cluster::take);
       StringBuilder lines = new StringBuilder();
       for (List<WalkStep> steps = round.more(); !steps.isEmpty(); steps = round.more()) {
+        assertThat(lines.isEmpty() || cluster.in().size() < 3).isTrue();
         for (WalkStep step : steps) {
           cluster.take(step);
-          assertThat(cluster.in()).hasSizeLessThan(3);
           lines.append(StepText.of(step).replace("wait 0.05s", "hop")).append(';');
         }
       }

@@ -70,7 +70,7 @@ final class WalkMembers {
     this.request = request;
   }
 
-  /** Returns a node whose change is open, if possible one that is no member. */
+  /** Returns a node that is being removed or added, preferring one that is not a member now. */
   Optional<String> changing() {
     return changes.keySet().stream().min(Comparator.comparing(faults::isMember));
   }
@@ -83,14 +83,12 @@ final class WalkMembers {
     return TargetAbilities.of(trial.target()).find(MembershipTarget.class).orElseThrow();
   }
 
-  /** Returns these nodes without the changing ones. */
+  /** Returns these nodes, except those that are being removed or added. */
   List<String> settled(List<String> some) {
     return some.stream().filter(node -> !changes.containsKey(node)).toList();
   }
 
-  /**
-   * Returns each set of members that may be in force, in a cluster that began with these groups.
-   */
+  /** Returns every membership that some node may believe in, given the initial groups. */
   List<List<String>> groups(List<List<String>> first) {
     List<List<String>> possible = new ArrayList<>(List.of(settled(nodes)));
     changes.forEach(
@@ -112,7 +110,7 @@ final class WalkMembers {
     changes.put(node, phase);
   }
 
-  /** The node keeps running whatever the answer is, until a later step ends its removal. */
+  /** Requests a removal without waiting. The node keeps running until a later step completes it. */
   void sendRemoval(String node, Runnable then) {
     if (changes.isEmpty()
         || (overlapsRemovals() && List.copyOf(changes.values()).equals(List.of(Phase.LEAVING)))) {
@@ -157,7 +155,7 @@ final class WalkMembers {
         });
   }
 
-  /** Takes a node through its remaining phases, until one does not end. */
+  /** Takes a node through its remaining phases, and stops at the first that fails. */
   void add(String node, Turn turn, Runnable then) {
     if (!changes.containsKey(node)) {
       doubts.add(Doubt.of(node + " was not added: no step has removed it."));
@@ -167,7 +165,7 @@ final class WalkMembers {
     advance(node, turn, then);
   }
 
-  /** A node begins to join only when the outcome of the other node's change is known. */
+  /** After overlapping removals, finishes the other node's pending change before this one joins. */
   private String nextToChange(String wanted) {
     return changes.keySet().stream()
         .filter(
@@ -220,7 +218,7 @@ final class WalkMembers {
     beforeStart.accept(node, () -> faults.reinstate(node, end));
   }
 
-  /** The earlier members count until every node has served since the change. */
+  /** The old membership still counts until every node has taken a write since the change. */
   private void spread(String node, Turn turn, Runnable then) {
     if (faults.in().containsAll(nodes)) {
       faults.fast(turn.ifItLasts(() -> writeFrom(0, turn, then)));
@@ -265,7 +263,7 @@ final class WalkMembers {
         });
   }
 
-  /** Adds the changing nodes after the last fault. */
+  /** Adds the removed nodes again after the last fault. */
   void finish(Turn turn, Runnable then) {
     finish(FINAL_TRIES, turn, then);
   }
@@ -279,7 +277,7 @@ final class WalkMembers {
     turn.write(
         settled(nodes),
         served -> {
-          // Without two of three nodes, the walk counts no majority and awaits no write.
+          // After two removals the walk may see no majority, and then does not wait for the write.
           if ((served || changes.size() > 1) && tries > 0) {
             add(node, turn, () -> finish(tries - 1, turn, then));
           } else {
