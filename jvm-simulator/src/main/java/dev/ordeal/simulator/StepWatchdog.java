@@ -76,8 +76,13 @@ final class StepWatchdog implements AutoCloseable {
     StringBuilder message = new StringBuilder();
     message.append("ordeal: simulated thread ").append(thread).append(' ');
     message.append(problem).append(":\n");
-    for (StackTraceElement frame : thread.virtual().getStackTrace()) {
-      message.append("    at ").append(frame).append('\n');
+    try {
+      for (StackTraceElement frame : thread.virtual().getStackTrace()) {
+        message.append("    at ").append(frame).append('\n');
+      }
+    } catch (RuntimeException e) {
+      // The thread still runs. Without its stack, the JVM must end all the same.
+      message.append("    its stack cannot be read: ").append(e).append('\n');
     }
     System.err.print(message);
     Runtime.getRuntime().halt(EXIT_FAILED);
