@@ -2,11 +2,21 @@ package dev.ordeal.harness.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.scenario.ScenarioSource;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.text.Json;
+import dev.ordeal.simulator.Architecture;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares the machines of two runs, for a replay that has missed its trace or its failure. */
 final class MachineDifferences {
@@ -46,6 +56,49 @@ final class MachineDifferences {
       lines.add("unchanged: " + String.join(", ", same));
     }
     return lines;
+  }
+
+  /**
+   * Says that a run or scenario of Linux programs comes from another kind of processor, and what to
+   * do.
+   *
+   * @param trial the {@code trial.json} that may lie beside it
+   */
+  static Optional<String> ofArchitecture(Path recorded, Path trial) throws IOException {
+    Optional<Path> scenario =
+        Stream.of(
+                recorded,
+                trial.resolveSibling(FailureStore.SCENARIO),
+                trial.resolveSibling(ScenarioTrial.STEPS))
+            .filter(file -> Files.isRegularFile(file) && !file.toString().endsWith(".json"))
+            .findFirst();
+    String text = scenario.isPresent() ? ScenarioSource.read(scenario.get(), Optional.empty()) : "";
+    Optional<Architecture> named =
+        ScenarioText.processor(text)
+            .or(
+                () ->
+                    Stream.of(versions(trial).path("os").asText().split("[ ,]"))
+                        .flatMap(word -> Architecture.named(word).stream())
+                        .findFirst());
+    Architecture then = named.orElse(Architecture.AMD64);
+    String remedy =
+        scenario
+            .map(
+                file ->
+                    "; to search around it: "
+                        + Shell.ordeal("recheck", file)
+                        + UserClassPath.option())
+            .orElse("");
+    return Architecture.current()
+        .filter(now -> now != then)
+        .map(
+            now ->
+                "%s recorded on %s, its binaries differ from those for %s, and it may run differently%s"
+                    .formatted(
+                        named.isPresent() ? "since it was" : "if it was",
+                        then.dockerName(),
+                        now.dockerName(),
+                        remedy));
   }
 
   private static JsonNode versions(Path trial) {

@@ -186,6 +186,10 @@ final class ReplayCommand implements Callable<Integer> {
       if (!json) {
         if (recorded.isPresent()) {
           changedBinaries(recorded.get(), result).ifPresent(out::println);
+          if (BinaryHashes.exist(result.run().nodes())) {
+            MachineDifferences.ofArchitecture(recorded.get(), trialJson(recorded.get()))
+                .ifPresent(out::println);
+          }
           if (until == null && result.trace().isPresent() && hasMissed(again, result)) {
             MachineDifferences.between(trialJson(recorded.get()), result.run().trial())
                 .forEach(out::println);

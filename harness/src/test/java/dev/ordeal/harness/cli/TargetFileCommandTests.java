@@ -9,6 +9,7 @@ import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
@@ -189,6 +190,31 @@ class TargetFileCommandTests {
     Files.writeString(start, "# changed", StandardOpenOption.APPEND);
     assertThat(Result.of(replay).out())
         .contains("NOT the same binaries as recorded: " + start + "\n");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_scenario_of_another_processor_offers_a_search_around_it() throws IOException {
+    Needs.jdk25(SimulatorJvm::find);
+    Architecture own = Architecture.current().orElseThrow();
+    Path target = Files.writeString(folder.resolve("store.yml"), STORE);
+    for (Architecture then : Architecture.values()) {
+      Path scenario =
+          Files.writeString(
+              folder.resolve("a.scenario"),
+              "# Recorded on %s\ntarget %s\nnodes 1\nwrite n1\n"
+                  .formatted(then.dockerName(), target));
+      Result result = Result.of("replay", scenario.toString(), "--store=" + folder);
+
+      assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+      assertThat(result.out().lines())
+          .filteredOn(line -> line.contains("its binaries differ"))
+          .hasSize(then == own ? 0 : 1)
+          .allMatch(
+              line ->
+                  line.startsWith("since it was recorded on " + then.dockerName())
+                      && line.endsWith("ordeal recheck " + scenario));
+    }
   }
 
   @Test

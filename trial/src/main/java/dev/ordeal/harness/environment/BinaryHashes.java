@@ -79,6 +79,11 @@ public final class BinaryHashes {
         .toList();
   }
 
+  /** Returns whether any node in a folder of nodes has run a Linux program. */
+  public static boolean exist(Path nodes) throws IOException {
+    return !read(nodes).isEmpty();
+  }
+
   private static String withoutVersion(String path) {
     return path.replaceAll(".*/|[\\d.]", "");
   }

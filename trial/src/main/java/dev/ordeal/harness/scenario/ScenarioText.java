@@ -16,6 +16,7 @@ import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.TimedSchedule;
+import dev.ordeal.simulator.Architecture;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.TimedOperation;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -45,6 +47,8 @@ public final class ScenarioText {
   /** Stands for the key of operations that have none. */
   static final String NO_KEY = "-";
 
+  private static final String RECORDED_ON = "# Recorded on ";
+
   private ScenarioText() {}
 
   /** A line with its time, and the time by which it is sorted. */
@@ -59,6 +63,9 @@ public final class ScenarioText {
     TrialPlan plan = scenario.plan();
     StringBuilder text = new StringBuilder();
     title.forEach(line -> text.append("# ").append(line).append('\n'));
+    Architecture.current()
+        .filter(own -> own != Architecture.AMD64 && !title.isEmpty())
+        .ifPresent(own -> text.append(RECORDED_ON).append(own.dockerName()).append('\n'));
     line(text, "target", word(plan.target().name()) + settings(plan.target().settings().changes()));
     boolean stepsOnly = scenario.isWalk() && !scenario.hasTimedOperations();
     if (!plan.workload().name().equals(RegisterWorkload.NAME)
@@ -104,6 +111,14 @@ public final class ScenarioText {
                 text.append("at ").append(TimeText.of(each.at())).append(each.text()).append('\n'));
 
     return text.toString();
+  }
+
+  /** Returns the processor that a text names. A title names any but amd64. */
+  public static Optional<Architecture> processor(String text) {
+    return text.lines()
+        .filter(line -> line.startsWith(RECORDED_ON))
+        .findFirst()
+        .flatMap(line -> Architecture.named(line.substring(RECORDED_ON.length()).strip()));
   }
 
   private static void line(StringBuilder text, String word, Object value) {
