@@ -38,9 +38,9 @@ public record LinuxProgram(List<String> command, Map<String, String> environment
   public static Optional<String> unsupported() {
     String system = System.getProperty("os.name");
     String processor = System.getProperty("os.arch");
-    if (!system.equals("Linux") || !processor.equals("amd64")) {
+    if (!system.equals("Linux") || Architecture.current().isEmpty()) {
       return Optional.of(
-          "native programs can be simulated only by Linux on x86-64, not by %s on %s"
+          "native programs can be simulated only by Linux on x86-64 or arm64, not by %s on %s"
               .formatted(system, processor));
     }
     return Simulation.isAvailable()

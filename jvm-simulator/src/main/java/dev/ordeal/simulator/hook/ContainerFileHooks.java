@@ -4,7 +4,11 @@ import static dev.ordeal.simulator.hook.ContainerHooks.call;
 import static dev.ordeal.simulator.hook.ContainerHooks.checked;
 import static dev.ordeal.simulator.hook.ContainerHooks.files;
 import static dev.ordeal.simulator.hook.ContainerHooks.process;
+import static dev.ordeal.simulator.linux.Description.O_RDWR;
+import static dev.ordeal.simulator.linux.OpenFile.O_CREAT;
+import static dev.ordeal.simulator.linux.OpenFile.O_EXCL;
 
+import dev.ordeal.simulator.linux.Errno;
 import dev.ordeal.simulator.linux.JavaFiles;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.process.JdkInternals;
@@ -35,8 +39,6 @@ public final class ContainerFileHooks {
   private static final int WRITE = 2;
 
   private static final int NAME_MAX = 255;
-  private static final int CREATE_NEW = 0xc2;
-  private static final int EEXIST = 17;
 
   private static final class Jdk {
     private static final MethodHandle ZIP =
@@ -128,8 +130,8 @@ public final class ContainerFileHooks {
   }
 
   public static boolean createFileExclusively(Object system, String path) throws IOException {
-    long result = call(Sys.OPEN).text(path).number(CREATE_NEW).number(0666).run();
-    return result != -EEXIST && call(Sys.CLOSE).number(checked(result)).run() == 0;
+    long result = call(Sys.OPEN).text(path).number(O_RDWR | O_CREAT | O_EXCL).number(0666).run();
+    return result != Errno.EEXIST.result() && call(Sys.CLOSE).number(checked(result)).run() == 0;
   }
 
   public static boolean delete(Object system, File file) {

@@ -2,8 +2,10 @@ package dev.ordeal.simulator.hook;
 
 import static dev.ordeal.simulator.hook.ContainerHooks.call;
 import static dev.ordeal.simulator.hook.ContainerHooks.files;
+import static dev.ordeal.simulator.linux.OpenFile.O_DIRECTORY;
 
 import dev.ordeal.simulator.linux.AccountFile;
+import dev.ordeal.simulator.linux.Errno;
 import dev.ordeal.simulator.linux.JavaCall;
 import dev.ordeal.simulator.linux.JavaFiles;
 import dev.ordeal.simulator.linux.Unsimulated;
@@ -22,9 +24,6 @@ import java.util.Arrays;
 public final class ContainerPathHooks {
   private static final int HERE = JavaFiles.WORKING_FOLDER;
   private static final int AT_SYMLINK_NOFOLLOW = 0x100;
-  private static final int O_DIRECTORY = 0x10000;
-  private static final int ENOENT = 2;
-  private static final int EOPNOTSUPP = 95;
   private static final int PATH_MAX = 4096;
   private static final int COPY_BYTES = 1 << 16;
   private static final int NO_ACCOUNT = -1;
@@ -115,7 +114,10 @@ public final class ContainerPathHooks {
   public static byte[] realpath(Path path) throws Exception {
     checked(-access(path, 0));
     return Struct.encode(
-        files().find(text(path)).orElseThrow(() -> UnixStructs.error(-ENOENT)).seen());
+        files()
+            .find(text(path))
+            .orElseThrow(() -> UnixStructs.error(Errno.ENOENT.result()))
+            .seen());
   }
 
   public static long opendir(Path path) throws Exception {
@@ -209,7 +211,7 @@ public final class ContainerPathHooks {
   public static void fchmodat(int folder, Path path, int mode, int flags) throws Exception {
     checked(
         flags == AT_SYMLINK_NOFOLLOW
-            ? -EOPNOTSUPP
+            ? Errno.EOPNOTSUPP.result()
             : call(Sys.FCHMODAT).file(folder).text(text(path)).number(mode).run());
   }
 
@@ -238,11 +240,11 @@ public final class ContainerPathHooks {
   }
 
   public static int fgetxattr() throws Exception {
-    return checked(-EOPNOTSUPP);
+    return checked(Errno.EOPNOTSUPP.result());
   }
 
   public static void fsetxattr() throws Exception {
-    checked(-EOPNOTSUPP);
+    checked(Errno.EOPNOTSUPP.result());
   }
 
   // ---- users

@@ -3,7 +3,15 @@ package dev.ordeal.simulator.hook;
 import static dev.ordeal.simulator.hook.ContainerHooks.call;
 import static dev.ordeal.simulator.hook.ContainerHooks.checked;
 import static dev.ordeal.simulator.hook.ContainerHooks.files;
+import static dev.ordeal.simulator.linux.Description.O_RDWR;
+import static dev.ordeal.simulator.linux.Description.O_WRONLY;
+import static dev.ordeal.simulator.linux.OpenFile.O_APPEND;
+import static dev.ordeal.simulator.linux.OpenFile.O_CREAT;
+import static dev.ordeal.simulator.linux.OpenFile.O_DSYNC;
+import static dev.ordeal.simulator.linux.OpenFile.O_SYNC;
+import static dev.ordeal.simulator.linux.OpenFile.O_TRUNC;
 
+import dev.ordeal.simulator.linux.Errno;
 import dev.ordeal.simulator.linux.JavaFiles;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
@@ -30,20 +38,11 @@ import java.util.Objects;
  * container.
  */
 public final class ContainerStreamHooks {
-  private static final int O_WRONLY = 1;
-  private static final int O_RDWR = 2;
-  private static final int O_CREAT = 0x40;
-  private static final int O_TRUNC = 0x200;
-  private static final int O_APPEND = 0x400;
-  private static final int O_DSYNC = 0x1000;
-  private static final int O_SYNC = 0x101000;
   private static final int F_SETLK = 6;
   private static final int F_SETLKW = 7;
   private static final int F_RDLCK = 0;
   private static final int F_WRLCK = 1;
   private static final int F_UNLCK = 2;
-  private static final int EAGAIN = 11;
-  private static final int EISDIR = 21;
 
   // The JDK's own constants.
   private static final int MODE_RWS = 4;
@@ -84,7 +83,7 @@ public final class ContainerStreamHooks {
   private static void open(FileDescriptor file, String path, int flags) throws IOException {
     long result =
         flags == 0 && !path.isEmpty() && new File(path).isDirectory()
-            ? -EISDIR
+            ? Errno.EISDIR.result()
             : files().open(JavaFiles.WORKING_FOLDER, path, flags, 0666);
     if (result < 0) {
       throw new FileNotFoundException(path + " (" + UnixStructs.error(result).getMessage() + ")");
@@ -175,7 +174,7 @@ public final class ContainerStreamHooks {
       throws IOException {
     long result =
         setLock(file, waits ? F_SETLKW : F_SETLK, isShared ? F_RDLCK : F_WRLCK, position, length);
-    return result == -EAGAIN ? NO_LOCK : (int) checked(result);
+    return result == Errno.EAGAIN.result() ? NO_LOCK : (int) checked(result);
   }
 
   public static void release(Object caller, FileDescriptor file, long position, long length)

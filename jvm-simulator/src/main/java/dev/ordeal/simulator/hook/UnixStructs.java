@@ -1,5 +1,7 @@
 package dev.ordeal.simulator.hook;
 
+import dev.ordeal.simulator.linux.ptrace.Abi;
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.process.JdkInternals;
 import java.lang.invoke.MethodHandle;
@@ -9,7 +11,9 @@ import java.util.List;
 
 /** Turns what the kernel answers into the private types of {@code sun.nio.fs}. */
 final class UnixStructs {
-  static final int STAT_BYTES = 144;
+  private static final Abi.Stat LAYOUT = Cpu.CURRENT.abi().stat();
+
+  static final int STAT_BYTES = LAYOUT.bytes();
   static final int STATFS_BYTES = 120;
 
   private record Member(VarHandle field, int offset) {}
@@ -21,10 +25,10 @@ final class UnixStructs {
       List.of(
           stat("dev", 0),
           stat("ino", 8),
-          stat("nlink", 16),
-          stat("mode", 24),
-          stat("uid", 28),
-          stat("gid", 32),
+          stat("nlink", LAYOUT.links()),
+          stat("mode", LAYOUT.mode()),
+          stat("uid", LAYOUT.user()),
+          stat("gid", LAYOUT.group()),
           stat("size", 48),
           stat("atime_sec", 72),
           stat("atime_nsec", 80),

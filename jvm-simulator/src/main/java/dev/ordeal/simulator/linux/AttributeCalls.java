@@ -6,6 +6,8 @@ import static dev.ordeal.simulator.linux.PathArgument.AT_SYMLINK_NOFOLLOW;
 import static dev.ordeal.simulator.linux.PathArgument.at;
 import static dev.ordeal.simulator.linux.PathArgument.plain;
 
+import dev.ordeal.simulator.linux.ptrace.Abi;
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
@@ -16,7 +18,8 @@ import java.util.OptionalLong;
 
 /** Calls that read or set what stat(2) shows. None shows the real file system. */
 final class AttributeCalls {
-  private static final int STAT_BYTES = 144;
+  private static final Abi.Stat STAT = Cpu.CURRENT.abi().stat();
+  private static final int ST_SIZE = 48;
   private static final int STATFS_BYTES = 120;
   private static final int TIME_BYTES = 16;
 
@@ -121,15 +124,15 @@ final class AttributeCalls {
   }
 
   private long stat(Call call, Inode file, long address) {
-    byte[] bytes = new byte[STAT_BYTES];
+    byte[] bytes = new byte[STAT.bytes()];
     long device = paths.mounts().device(file.name);
-    ByteBuffer stat = Struct.wrap(bytes).putLong(device).putLong(file.number).putLong(file.links);
-    stat.putInt(file.mode)
-        .putInt(file.owner.user())
-        .putInt(file.owner.group())
-        .putInt(0)
-        .putLong(0);
-    stat.putLong(file.size)
+    ByteBuffer stat = Struct.wrap(bytes).putLong(device).putLong(file.number);
+    stat.putInt(STAT.links(), file.links)
+        .putInt(STAT.mode(), file.mode)
+        .putInt(STAT.user(), file.owner.user())
+        .putInt(STAT.group(), file.owner.group());
+    stat.position(ST_SIZE)
+        .putLong(file.size)
         .putLong(Inode.BLOCK_BYTES)
         .putLong((file.size + SECTOR_BYTES - 1) / SECTOR_BYTES);
     for (long nanos :
@@ -195,7 +198,11 @@ final class AttributeCalls {
     }
     changes.watches().ofFile(file, Inotify.IN_ATTRIB);
     return files.isNamed(file) && file.original.isEmpty()
-        ? call.run(Sys.CHMOD, call.scratch(file.name.text()), Inode.realPermissions(file.mode))
+        ? call.run(
+            Sys.FCHMODAT,
+            AT_FDCWD,
+            call.scratch(file.name.text()),
+            Inode.realPermissions(file.mode))
         : 0;
   }
 

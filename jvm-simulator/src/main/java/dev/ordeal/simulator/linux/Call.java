@@ -140,6 +140,11 @@ final class Call {
     return kernel().inTracer(() -> task.tracee().run(other, otherArguments));
   }
 
+  /** Opens a real file that exists. */
+  long open(String path, int flags) {
+    return run(Sys.OPENAT, PathArgument.AT_FDCWD, scratch(path), flags);
+  }
+
   /**
    * Leaves the call to the real kernel, which saves a stop. Use it only as {@code return
    * call.pass()}.

@@ -6,10 +6,10 @@ import java.io.IOException;
  * What descriptors refer to: an open file, a socket, an end of a pipe. {@code dup} and {@code fork}
  * share it.
  */
-abstract class Description {
+public abstract class Description {
   static final int O_RDONLY = 0;
-  static final int O_WRONLY = 1;
-  static final int O_RDWR = 2;
+  public static final int O_WRONLY = 1;
+  public static final int O_RDWR = 2;
   static final int O_NONBLOCK = 0x800;
   static final int O_CLOEXEC = 0x80000;
   static final int F_GETFL = 3;

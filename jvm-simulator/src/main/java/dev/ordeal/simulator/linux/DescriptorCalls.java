@@ -1,6 +1,6 @@
 package dev.ordeal.simulator.linux;
 
-import dev.ordeal.simulator.linux.ptrace.RandomDevice;
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
 
@@ -35,15 +35,11 @@ final class DescriptorCalls {
   }
 
   private long close(Call call) throws IOException {
-    // A loader closes a library as soon as it has mapped it.
-    if (call.descriptors()
-        .find(call.intArg(0))
-        .filter(
-            open ->
-                open instanceof RegularFile file
-                    && file.inode.name.text().contains(RandomDevice.LIBRARY))
-        .isPresent()) {
-      Unsimulated.run(() -> RandomDevice.redirect(call.task().tracee(), call.intArg(0)));
+    if (call.descriptors().find(call.intArg(0)).orElse(null) instanceof RegularFile file) {
+      Unsimulated.run(
+          () ->
+              Cpu.CURRENT.beforeClose(
+                  call.task().tracee(), call.intArg(0), file.inode.name.text()));
     }
     call.descriptors().remove(call.intArg(0));
     return call.pass();

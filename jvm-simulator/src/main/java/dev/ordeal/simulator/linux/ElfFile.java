@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,7 +31,6 @@ record ElfFile(
   private static final int E_PHOFF = 32;
   private static final int E_PHNUM = 56;
   private static final int ET_DYN = 3;
-  private static final int EM_X86_64 = 62;
   private static final int PT_LOAD = 1;
   private static final int PT_INTERP = 3;
   private static final int MOST_BYTES = 1 << 16;
@@ -49,7 +49,8 @@ record ElfFile(
   static ElfFile read(Path path) throws IOException {
     try (FileChannel file = FileChannel.open(path)) {
       ByteBuffer header = Struct.wrap(bytes(file, 0, HEADER_BYTES));
-      if ((header.getLong(0) & MAGIC_BITS) != MAGIC || header.getShort(E_MACHINE) != EM_X86_64) {
+      if ((header.getLong(0) & MAGIC_BITS) != MAGIC
+          || header.getShort(E_MACHINE) != Cpu.CURRENT.abi().elfMachine()) {
         throw Errno.ENOEXEC.error();
       }
       ByteBuffer all =

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
@@ -19,7 +20,7 @@ final class ElfLoader {
   private static final long BASE = 0x5550_0000_0000L;
 
   /** Older kernels put a loader's heap below the stack; a page here keeps the two apart. */
-  private static final long GUARD = 0x8000_0000_0000L - 2 * Spawner.STACK_BYTES;
+  private static final long GUARD = Cpu.CURRENT.abi().stackEnd() - 2 * Spawner.STACK_BYTES;
 
   private static final long PAGE = 4096;
   private static final int PROT_WRITE = 2;
@@ -102,8 +103,7 @@ final class ElfLoader {
   }
 
   private long open(Inode file) {
-    return call.run(
-        Sys.OPEN, call.scratch(file.content().text()), Description.O_CLOEXEC | OpenFile.O_NOFOLLOW);
+    return call.open(file.content().text(), Description.O_CLOEXEC | OpenFile.O_NOFOLLOW);
   }
 
   private void map(long file, ElfFile.Segment segment, long address) {

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -7,7 +8,8 @@ import java.util.List;
 
 /** An instance of epoll(7). */
 final class Epoll extends Pollable {
-  static final int EVENT_BYTES = 12;
+  static final int EVENT_BYTES = Cpu.CURRENT.abi().epollEventBytes();
+  private static final int DATA = EVENT_BYTES - Long.BYTES;
   private static final int EPOLLONESHOT = 1 << 30;
   private static final int EPOLLET = 1 << 31;
 
@@ -22,7 +24,7 @@ final class Epoll extends Pollable {
       this.number = number;
       this.watched = watched;
       events = event.getInt() | POLLERR | POLLHUP;
-      data = event.getLong();
+      data = event.getLong(DATA);
       reportedChanges = watched.changes() - 1;
     }
 
@@ -90,7 +92,8 @@ final class Epoll extends Pollable {
     }
     ByteBuffer events = Struct.of(ready.size() * EVENT_BYTES);
     for (Interest interest : ready) {
-      events.putInt(interest.pending(asking)).putLong(interest.data);
+      int start = events.position();
+      events.putInt(interest.pending(asking)).position(start + DATA).putLong(interest.data);
       interest.reportedChanges = interest.watched.changes();
       if ((interest.events & EPOLLONESHOT) != 0) {
         interest.events = 0;

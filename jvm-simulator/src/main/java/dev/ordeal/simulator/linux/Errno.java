@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The error numbers of Linux. */
-enum Errno {
+public enum Errno {
   EPERM(1),
   ENOENT(2),
   ESRCH(3),
@@ -78,7 +78,7 @@ enum Errno {
   }
 
   /** Returns what a call returns that fails with this error. */
-  long result() {
+  public long result() {
     return -number;
   }
 

@@ -10,6 +10,7 @@ import static dev.ordeal.simulator.linux.OpenFile.O_EXCL;
 import static dev.ordeal.simulator.linux.OpenFile.O_NOFOLLOW;
 import static dev.ordeal.simulator.linux.OpenFile.O_PATH;
 import static dev.ordeal.simulator.linux.OpenFile.O_TRUNC;
+import static dev.ordeal.simulator.linux.PathArgument.AT_FDCWD;
 import static dev.ordeal.simulator.linux.PathArgument.at;
 import static dev.ordeal.simulator.linux.PathArgument.plain;
 
@@ -211,7 +212,8 @@ final class FileCalls {
     LongSupplier real =
         () ->
             call.run(
-                Sys.OPEN,
+                Sys.OPENAT,
+                AT_FDCWD,
                 call.scratch(toOpen(name, flags).text()),
                 realFlags,
                 Inode.realPermissions(mode));

@@ -1,5 +1,7 @@
 package dev.ordeal.simulator.linux;
 
+import static dev.ordeal.simulator.linux.PathArgument.AT_FDCWD;
+
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.process.DiskAction;
 import dev.ordeal.simulator.process.DiskChanges;
@@ -119,20 +121,21 @@ final class FileChanges {
     change(
         to.real(),
         changes -> changes.creating(files.path(to.real())),
-        () -> run(call, Sys.LINK, from, to));
+        () -> run(call, Sys.LINKAT, from, to));
     files.table(to.real()).linked(file, to.real());
     watches.created(to, file);
     touch(to.folder());
   }
 
-  void delete(Call call, Sys how, Location name) throws IOException {
+  /** Takes the flags of unlinkat(2). */
+  void delete(Call call, int flags, Location name) throws IOException {
     name.existing();
     prepareChange(call, name);
     prepareRemoval(name.existing());
     change(
         name.real(),
         changes -> changes.deleting(files.path(name.real())),
-        () -> call.run(how, call.scratch(name.real().text())));
+        () -> call.run(Sys.UNLINKAT, AT_FDCWD, call.scratch(name.real().text()), flags));
     files.table(name.real()).deleted(name.real());
     watches.deleted(name);
     touch(name.folder());
@@ -154,7 +157,7 @@ final class FileChanges {
       change(
           to.real(),
           changes -> changes.renaming(files.path(from.real()), files.path(to.real())),
-          () -> run(call, Sys.RENAME, from, to));
+          () -> run(call, Sys.RENAMEAT, from, to));
       files.table(to.real()).renamed(from.real(), to.real());
       watches.renamed(from, to);
       touch(from.folder());
@@ -163,7 +166,8 @@ final class FileChanges {
   }
 
   private static long run(Call call, Sys how, Location from, Location to) {
-    return call.run(how, call.scratch(from.real().text()), call.scratch(to.real().text()));
+    return call.run(
+        how, AT_FDCWD, call.scratch(from.real().text()), AT_FDCWD, call.scratch(to.real().text()));
   }
 
   private void requireSameMount(RealPath from, RealPath to) {

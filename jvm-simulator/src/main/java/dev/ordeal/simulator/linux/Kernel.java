@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Registers;
 import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
@@ -134,6 +135,7 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
         new AuxiliaryVector(tracee.ptrace(), tracee.id(), tracee.registers().get(Registers.STACK));
     vector.replaceVdso();
     vector.seed(random);
+    Cpu.CURRENT.afterExec(tracee, vector);
     if (!spawner().trapsCycleCounter()) {
       note("programs can read this machine's cycle counter, unless they are in Go");
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.GoClock;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
@@ -284,7 +285,7 @@ final class LinuxProcess {
     Path program = kernel.programOf(this);
     isGo = Unsimulated.get(() -> GoClock.isGo(program));
     if (isGo && !kernel.spawner().trapsCycleCounter()) {
-      Unsimulated.run(() -> GoClock.stop(call.task().tracee().ptrace(), realId, program));
+      Unsimulated.run(() -> Cpu.CURRENT.hideCounterFromGo(call.task().tracee(), program));
     }
     monitor = Optional.empty();
     descriptors.closeForExec();

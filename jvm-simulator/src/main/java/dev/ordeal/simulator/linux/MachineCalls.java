@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.ByteArrayOutputStream;
@@ -72,7 +73,8 @@ final class MachineCalls {
 
   private long names(Call call) {
     ByteArrayOutputStream struct = new ByteArrayOutputStream();
-    for (String field : List.of("Linux", kernel.hostName(), RELEASE, "#1", "x86_64", "(none)")) {
+    for (String field :
+        List.of("Linux", kernel.hostName(), RELEASE, "#1", Cpu.CURRENT.abi().machine(), "(none)")) {
       struct.writeBytes(Arrays.copyOf(Struct.text(field), UTSNAME_FIELD_BYTES));
     }
     return call.reply(0, struct.toByteArray());

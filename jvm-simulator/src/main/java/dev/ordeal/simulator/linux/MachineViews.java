@@ -1,16 +1,12 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.GeneratedFile.Tree;
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Struct;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The files of {@code /proc} and {@code /sys} that describe the machine as a whole. */
@@ -37,7 +33,7 @@ final class MachineViews {
 
   Tree proc() {
     return new Tree()
-        .text("cpuinfo", this::processors)
+        .text("cpuinfo", () -> Cpu.CURRENT.info(kernel.processors()))
         .text("meminfo", MachineViews::memory)
         .text("stat", this::activity)
         .text(
@@ -158,39 +154,6 @@ final class MachineViews {
                   each.source));
     }
     return text.toString();
-  }
-
-  /** The cycle counter counts nanoseconds, hence the frequency. */
-  private String processors() throws IOException {
-    String flags = flags();
-    return IntStream.range(0, kernel.processors())
-        .mapToObj(
-            number ->
-                """
-                processor\t: %1$s
-                model name\t: Simulated x86-64
-                cpu MHz\t\t: 1000.000
-                physical id\t: 0
-                siblings\t: %2$s
-                core id\t\t: %1$s
-                cpu cores\t: %2$s
-                %3$s
-
-                """
-                    .formatted(number, kernel.processors(), flags))
-        .collect(Collectors.joining());
-  }
-
-  /** Programs run on the real processor, but must not use its random numbers. */
-  private static String flags() throws IOException {
-    try (Stream<String> lines =
-        Files.lines(Path.of("/proc/cpuinfo"), StandardCharsets.ISO_8859_1)) {
-      return lines
-          .filter(line -> line.startsWith("flags"))
-          .findFirst()
-          .orElse("flags\t\t:")
-          .replaceAll(" rd(rand|seed)\\b", "");
-    }
   }
 
   private static String memory() {

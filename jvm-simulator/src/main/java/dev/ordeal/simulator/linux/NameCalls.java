@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import static dev.ordeal.simulator.linux.PathArgument.AT_FDCWD;
 import static dev.ordeal.simulator.linux.PathArgument.at;
 import static dev.ordeal.simulator.linux.PathArgument.plain;
 
@@ -62,7 +63,12 @@ final class NameCalls {
         call,
         name,
         mode,
-        () -> call.run(Sys.MKDIR, call.scratch(name.real().text()), Inode.realPermissions(mode)));
+        () ->
+            call.run(
+                Sys.MKDIRAT,
+                AT_FDCWD,
+                call.scratch(name.real().text()),
+                Inode.realPermissions(mode)));
   }
 
   private long makeLink(Call call, PathArgument path) throws IOException {
@@ -71,7 +77,7 @@ final class NameCalls {
         call,
         name,
         Inode.S_IFLNK | ALL_PERMISSIONS,
-        () -> call.run(Sys.SYMLINK, call.arg(0), call.scratch(name.real().text())));
+        () -> call.run(Sys.SYMLINKAT, call.arg(0), AT_FDCWD, call.scratch(name.real().text())));
   }
 
   /** Creates the empty file that stands for a Unix domain socket, or fails with EADDRINUSE. */
@@ -95,7 +101,8 @@ final class NameCalls {
         type | call.process().files().masked(mode),
         () ->
             call.run(
-                Sys.MKNOD,
+                Sys.MKNODAT,
+                AT_FDCWD,
                 call.scratch(name.real().text()),
                 Inode.S_IFREG | Inode.realPermissions(0)));
   }
@@ -129,7 +136,7 @@ final class NameCalls {
       throw Errno.EINVAL.error();
     }
     FileEvent event = FileEvent.before(ProgramEvent.Kind.DELETE, name.real(), true);
-    changes.delete(call, how, paths.name(call, path));
+    changes.delete(call, how == Sys.RMDIR ? AT_REMOVEDIR : 0, paths.name(call, path));
     event.after();
     return 0;
   }

@@ -1,26 +1,27 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import java.io.IOException;
 
 /** A file, folder or device that is open, in the real process too. */
-abstract class OpenFile extends Description {
+public abstract class OpenFile extends Description {
   static final int O_ACCMODE = 3;
-  static final int O_CREAT = 0x40;
-  static final int O_EXCL = 0x80;
-  static final int O_TRUNC = 0x200;
-  static final int O_APPEND = 0x400;
-  static final int O_DSYNC = 0x1000;
-  static final int O_DIRECT = 0x4000;
-  static final int O_DIRECTORY = 0x10000;
-  static final int O_NOFOLLOW = 0x20000;
-  static final int O_SYNC = 0x101000;
+  public static final int O_CREAT = 0x40;
+  public static final int O_EXCL = 0x80;
+  public static final int O_TRUNC = 0x200;
+  public static final int O_APPEND = 0x400;
+  public static final int O_DSYNC = 0x1000;
+  static final int O_DIRECT = Cpu.CURRENT.abi().open().direct();
+  public static final int O_DIRECTORY = Cpu.CURRENT.abi().open().directory();
+  static final int O_NOFOLLOW = Cpu.CURRENT.abi().open().noFollow();
+  public static final int O_SYNC = 0x101000;
   static final int O_PATH = 0x200000;
   static final int SEEK_SET = 0;
   static final int SEEK_CUR = 1;
   static final int SEEK_END = 2;
   private static final int F_ADD_SEALS = 1033;
   private static final int F_GET_SEALS = 1034;
-  private static final int O_LARGEFILE = 0x8000;
+  private static final int O_LARGEFILE = Cpu.CURRENT.abi().open().largeFile();
   private static final int CHANGEABLE = O_APPEND | O_NONBLOCK | O_DIRECT;
 
   final Kernel kernel;

@@ -1,7 +1,6 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.HeldFile;
-import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.util.Optional;
 
 /** A descriptor on its way through a Unix domain socket, which keeps its description open. */
@@ -30,8 +29,7 @@ final class PassedDescriptor {
       return simulated.addTo(call, closesOnExec);
     }
     int flags = ((OpenFile) description).realFlags() | (closesOnExec ? Description.O_CLOEXEC : 0);
-    int number =
-        (int) Errno.check(call.run(Sys.OPEN, call.scratch(file.orElseThrow().path()), flags));
+    int number = (int) Errno.check(call.open(file.orElseThrow().path(), flags));
     call.descriptors().put(number, description, closesOnExec);
     return number;
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Ptrace;
 import java.util.List;
 
 /**
@@ -8,7 +9,7 @@ import java.util.List;
  * @param folder the descriptor at which a relative path begins
  */
 record PathArgument(int folder, String text) {
-  static final int AT_FDCWD = -100;
+  static final int AT_FDCWD = Ptrace.AT_FDCWD;
   static final int AT_SYMLINK_NOFOLLOW = 0x100;
   static final int AT_EMPTY_PATH = 0x1000;
 

@@ -1,5 +1,7 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Abi;
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Ptrace;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
@@ -11,6 +13,7 @@ import java.util.Optional;
 
 /** Calls that start, replace, end and wait for threads and processes. */
 final class ProcessCalls {
+  private static final Abi.CloneArguments CLONING = Cpu.CURRENT.abi().cloning();
   private static final long EXIT_SIGNAL_BITS = 0xff;
   private static final long CLONE_VM = 0x100;
   private static final long CLONE_FS = 0x200;
@@ -91,7 +94,7 @@ final class ProcessCalls {
     Tracee tracee =
         call.task()
             .tracee()
-            .fork((flags & REAL_FLAGS) | CLONE_PARENT, stack, call.arg(4))
+            .fork((flags & REAL_FLAGS) | CLONE_PARENT, stack, call.arg(CLONING.threadPointer()))
             .orElseThrow(
                 () ->
                     new TracingException(
@@ -107,10 +110,10 @@ final class ProcessCalls {
       call.memory().writeInt(call.arg(2), id);
     }
     if ((flags & CLONE_CHILD_SETTID) != 0) {
-      child.memory().writeInt(call.arg(3), id);
+      child.memory().writeInt(call.arg(CLONING.childId()), id);
     }
     if ((flags & CLONE_CHILD_CLEARTID) != 0) {
-      child.setIdAddress(call.arg(3));
+      child.setIdAddress(call.arg(CLONING.childId()));
     }
     if ((flags & CLONE_VFORK) != 0) {
       call.task()

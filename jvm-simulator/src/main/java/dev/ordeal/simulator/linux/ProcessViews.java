@@ -1,11 +1,13 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.GeneratedFile.Tree;
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The folders that {@code /proc} has for each process and thread. */
 final class ProcessViews {
@@ -90,6 +92,9 @@ final class ProcessViews {
             .folder("net", new SocketViews(kernel)::tree)
             .folder("fd", () -> descriptors(process))
             .folder("fdinfo", () -> positions(process));
+    if (Cpu.CURRENT.hasSmaps()) {
+      tree.text("smaps", ProcessViews::memoryUse);
+    }
     if (!process.isEnded()) {
       tree.add("root", new GeneratedFile.Link("/"))
           .add("cwd", new GeneratedFile.Link(pathOf(process.files().folder())));
@@ -201,6 +206,14 @@ final class ProcessViews {
     return process.isEnded()
         ? ""
         : Files.readString(Path.of("/proc/" + process.realId(), name), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Shows all memory as one mapping. */
+  private static String memoryUse() {
+    return "00000000-%x rw-p 00000000 00:00 0\n".formatted(Cpu.CURRENT.abi().stackEnd())
+        + Stream.of("Size", "Rss", "Pss", "Shared_Dirty")
+            .map(name -> name + ": " + PAGES * PAGE_KIB + " kB\n")
+            .collect(Collectors.joining());
   }
 
   /** Shows only the stack, whose bounds glibc looks up here. */

@@ -65,7 +65,7 @@ final class RegularFile extends OpenFile {
     if (isOutdated()) {
       position = isShared ? position : call.run(Sys.LSEEK, descriptor, 0, SEEK_CUR);
       isShared = true;
-      long copy = Errno.check(call.run(Sys.OPEN, call.scratch(inode.name.text()), O_NOFOLLOW));
+      long copy = Errno.check(call.open(inode.name.text(), O_NOFOLLOW));
       call.run(
           Sys.DUP3, copy, descriptor, call.descriptors().closesOnExec(descriptor) ? O_CLOEXEC : 0);
       call.run(Sys.CLOSE, copy);

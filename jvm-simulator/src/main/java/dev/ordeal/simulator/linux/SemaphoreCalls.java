@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.nio.ByteBuffer;
@@ -29,9 +30,9 @@ final class SemaphoreCalls {
   private static final int MOST_IN_SET = 32_000;
   private static final int MOST_OPERATIONS = 500;
   private static final int SEMBUF_BYTES = 6;
-  private static final int SEMID_DS_BYTES = 104;
+  private static final int SEMID_DS_BYTES = Cpu.CURRENT.abi().semaphoreSet().bytes();
   private static final int SEM_OTIME = 48;
-  private static final int SEM_NSEMS = 80;
+  private static final int SEM_NSEMS = Cpu.CURRENT.abi().semaphoreSet().count();
 
   private static final class Semaphore {
     /** What to add when a process ends, by its id. */

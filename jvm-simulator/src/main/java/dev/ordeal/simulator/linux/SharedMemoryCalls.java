@@ -84,8 +84,7 @@ final class SharedMemoryCalls {
 
   private long attach(Call call) {
     Segment segment = segment(call);
-    long file =
-        Errno.check(call.run(Sys.OPEN, call.scratch(segment.memory.path()), Description.O_RDWR));
+    long file = Errno.check(call.open(segment.memory.path(), Description.O_RDWR));
     int protection = call.has(2, SHM_RDONLY) ? PROT_READ : PROT_READ | PROT_WRITE;
     int flags = call.arg(1) == 0 ? MAP_SHARED : MAP_SHARED | MAP_FIXED_NOREPLACE;
     long address = call.run(Sys.MMAP, call.arg(1), segment.size, protection, flags, file);

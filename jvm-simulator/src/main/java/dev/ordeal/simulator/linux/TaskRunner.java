@@ -1,7 +1,6 @@
 package dev.ordeal.simulator.linux;
 
-import dev.ordeal.simulator.linux.ptrace.CycleCounter;
-import dev.ordeal.simulator.linux.ptrace.ProcessorFeatures;
+import dev.ordeal.simulator.linux.ptrace.Cpu;
 import dev.ordeal.simulator.linux.ptrace.Ptrace;
 import dev.ordeal.simulator.linux.ptrace.Registers;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
@@ -72,9 +71,8 @@ final class TaskRunner {
   }
 
   private Stop atCall() {
-    // By its first call, glibc has made its hundreds of queries. Go does not use rdrand.
     if (task.takeFirstCall() && kernel instanceof HostKernel && !task.process().isGo()) {
-      ProcessorFeatures.trap(task.tracee());
+      Cpu.CURRENT.atFirstCall(task.tracee());
     }
     long number = registers.get(Registers.CALL);
     Optional<Sys> known = Sys.of(number);
@@ -160,8 +158,7 @@ final class TaskRunner {
 
   /** While a signal is pending, the thread stops around every call, since that may unblock it. */
   private Stop atHarmlessCall() {
-    boolean enters = registers.get(Registers.RESULT) == Errno.ENOSYS.result();
-    return enters ? letRun(Tracee::proceed) : resume();
+    return Cpu.CURRENT.entersCall(registers) ? letRun(Tracee::proceed) : resume();
   }
 
   /**
@@ -184,12 +181,12 @@ final class TaskRunner {
     if (code(info) <= Signal.SI_USER || (Signal.bit(signal) & Signal.CRASHES) == 0) {
       throw new TracingException("it got " + Signal.name(signal) + " from outside the simulation");
     }
-    if (signal == Signal.SIGSEGV && ProcessorFeatures.emulate(task.tracee())) {
+    if (signal == Signal.SIGSEGV && Cpu.CURRENT.emulateFeatures(task.tracee())) {
       return letRun(Tracee::resume);
     }
     work();
     return signal == Signal.SIGSEGV
-            && CycleCounter.emulate(task.tracee(), kernel.clocks().monotonic())
+            && Cpu.CURRENT.emulateCounter(task.tracee(), kernel.clocks().monotonic())
         ? resume()
         : deliver(signal, info);
   }

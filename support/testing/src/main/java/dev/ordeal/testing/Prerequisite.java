@@ -12,7 +12,7 @@ public enum Prerequisite {
   NAMESPACES,
   /** A file of {@code /dev} that containers often lack, such as that for loop devices. */
   DEVICES,
-  /** Linux on x86-64 that allows {@code ptrace}. */
+  /** Linux on x86-64 or arm64 that allows {@code ptrace}. */
   TRACING,
   JDK_25,
   /** An engine that answers, and its command line. */

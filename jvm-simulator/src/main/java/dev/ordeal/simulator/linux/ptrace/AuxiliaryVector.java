@@ -15,8 +15,11 @@ public final class AuxiliaryVector {
   private static final int AT_EUID = 12;
   private static final int AT_GID = 13;
   private static final int AT_EGID = 14;
+  private static final int AT_HWCAP = 16;
   private static final int AT_SECURE = 23;
   private static final int AT_RANDOM = 25;
+  private static final int AT_HWCAP2 = 26;
+  private static final int AT_HWCAP3 = 29;
   private static final int AT_EXECFN = 31;
   private static final int AT_SYSINFO_EHDR = 33;
 
@@ -50,6 +53,13 @@ public final class AuxiliaryVector {
   /** Makes the program read the time from the {@link SharedPages}. */
   public void replaceVdso() {
     replace(AT_SYSINFO_EHDR, SharedPages.BASE);
+  }
+
+  /** Hides all features of the processor but these bits of {@code AT_HWCAP}. */
+  void limitFeatures(long bits) {
+    replace(AT_HWCAP, get(AT_HWCAP) & bits);
+    replace(AT_HWCAP2, 0);
+    replace(AT_HWCAP3, 0);
   }
 
   /** Sets the ids of its user and group. */

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux.ptrace;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.NavigableSet;
@@ -17,6 +18,7 @@ public record BusyLoop(long stack, long instruction) {
       Comparator.comparingLong(BusyLoop::stack).reversed().thenComparingLong(BusyLoop::instruction);
 
   private static final int MOST_STEPS = 30_000;
+  private static final int SIGTRAP = 5;
 
   /** Steps through a thread; empty unless it comes to some place twice. */
   public static Optional<BusyLoop> find(Tracee tracee) {
@@ -51,13 +53,22 @@ public record BusyLoop(long stack, long instruction) {
         });
   }
 
-  /** The watchdog may stop the thread meanwhile, since stepping takes long. */
+  /** Runs one instruction; returns false at a fault, or at a system call, which does not run. */
   static boolean step(Tracee tracee) {
-    Optional<Stop> stop;
+    byte[] call = Cpu.CURRENT.callInstruction();
+    int signal;
     do {
-      stop = SpinProbe.step(tracee);
-    } while (stop.isPresent() && stop.get().signal() == Tracee.SIGSTOP);
-    return stop.isPresent() && stop.get().signal() == SpinProbe.SIGTRAP;
+      long code = tracee.nextCode();
+      if (Arrays.equals(call, Arrays.copyOf(Struct.longs(code), call.length))) {
+        return false;
+      }
+      if (Cpu.CURRENT.emulateStep(tracee, code)) {
+        return true;
+      }
+      signal = tracee.proceed(Ptrace.Until.NEXT_INSTRUCTION).signal();
+      // The watchdog may stop the thread meanwhile, since stepping takes long.
+    } while (signal == Tracee.SIGSTOP);
+    return signal == SIGTRAP;
   }
 
   static BusyLoop placeOf(Tracee tracee) {

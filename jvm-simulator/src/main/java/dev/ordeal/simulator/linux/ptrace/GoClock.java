@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Stops the clock from which programs in Go draw the order of their maps. They read it from the
- * processor and not from the kernel, so its value is replaced in the program itself.
+ * Stops the clock from which programs in Go draw the order of their maps. On x86-64 they read it
+ * from the processor and not from the kernel, so its value is replaced in the program itself.
  */
 public final class GoClock {
   /** The beginning of the note that Go's linker writes into the first page of each program. */
@@ -38,7 +38,7 @@ public final class GoClock {
   }
 
   /** Stops the clock in a process that has just begun this program in Go. */
-  public static void stop(Ptrace ptrace, int pid, Path file) throws IOException {
+  static void stop(Ptrace ptrace, int pid, Path file) throws IOException {
     Path process = Path.of("/proc/" + pid);
 
     String path = file.toRealPath().toString();

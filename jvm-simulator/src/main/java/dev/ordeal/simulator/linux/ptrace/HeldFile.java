@@ -12,9 +12,9 @@ public final class HeldFile implements AutoCloseable {
     this.linux = linux;
     NativeBuffer buffer = new NativeBuffer(linux);
     long path = buffer.add(Struct.text("/proc/" + owner.id() + "/fd/" + itsDescriptor));
-    long result = linux.call(Sys.OPEN, path, O_PATH_AND_CLOEXEC, 0, 0);
+    long result = linux.call(Sys.OPENAT, Ptrace.AT_FDCWD, path, O_PATH_AND_CLOEXEC, 0);
     buffer.close();
-    descriptor = Ptrace.require(result, Sys.OPEN);
+    descriptor = Ptrace.require(result, Sys.OPENAT);
   }
 
   /** Returns the path by which another process opens it. */

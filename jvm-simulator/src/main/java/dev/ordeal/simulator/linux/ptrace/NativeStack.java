@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 
 /**
  * Guesses the calls in which a stopped thread stands. It takes each word on the stack that points
@@ -18,11 +18,6 @@ public final class NativeStack {
   private static final int MOST_FRAMES = 10;
   private static final int MOST_WORDS = 2048;
   private static final int HEX = 16;
-  private static final int DIRECT_CALL = 0xe8;
-  private static final int DIRECT_CALL_BYTES = 5;
-  private static final int INDIRECT = 0xff;
-  private static final int OPERATION_BITS = 0x38;
-  private static final int CALL_OPERATION = 0x10;
 
   private record Code(long start, long end, long offset, String file) {
     static Code parse(String line) {
@@ -61,6 +56,13 @@ public final class NativeStack {
     long place = tracee.registers().get(Registers.INSTRUCTION);
     List<String> frames = new ArrayList<>();
     holder.apply(place).ifPresent(found -> frames.add(found.describe(place)));
+    LongConsumer addCaller =
+        address ->
+            holder
+                .apply(address)
+                .filter(found -> followsCall(tracee, address))
+                .ifPresent(found -> frames.add(found.describe(address - 1)));
+    Cpu.CURRENT.linkRegister(tracee.registers()).ifPresent(addCaller);
     byte[] word = new byte[Long.BYTES];
     long top = tracee.registers().get(Registers.STACK);
     for (long i = 0;
@@ -68,25 +70,14 @@ public final class NativeStack {
             && frames.size() < MOST_FRAMES
             && tracee.ptrace().readMemory(tracee.id(), top + i * Long.BYTES, word);
         i++) {
-      long address = Struct.wrap(word).getLong();
-      holder
-          .apply(address)
-          .filter(found -> followsCall(tracee, address))
-          .ifPresent(found -> frames.add(found.describe(address - 1)));
+      addCaller.accept(Struct.wrap(word).getLong());
     }
     return frames;
   }
 
   private static boolean followsCall(Tracee tracee, long address) {
     byte[] before = new byte[Long.BYTES];
-    if (!tracee.ptrace().readMemory(tracee.id(), address - before.length, before)) {
-      return false;
-    }
-    return Byte.toUnsignedInt(before[before.length - DIRECT_CALL_BYTES]) == DIRECT_CALL
-        || IntStream.range(1, before.length - 1)
-            .anyMatch(
-                i ->
-                    Byte.toUnsignedInt(before[i]) == INDIRECT
-                        && (before[i + 1] & OPERATION_BITS) == CALL_OPERATION);
+    return tracee.ptrace().readMemory(tracee.id(), address - before.length, before)
+        && Cpu.CURRENT.endsWithCall(before);
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -12,8 +13,7 @@ import java.util.stream.IntStream;
 /**
  * Finds a wait whose rounds are too long or too unequal for a {@link SpinProbe}, as when a thread
  * asks an empty queue again and again. Such a loop may keep statistics, but each round takes the
- * same path, and each comparison before a jump sets the same flags. A loop that counts towards its
- * end fails that test, since the parity flag shows how the difference changes.
+ * same path, and shows no {@link Cpu#progress}.
  */
 public final class PollingLoop {
   private static final int ROUNDS = 4;
@@ -23,8 +23,7 @@ public final class PollingLoop {
   /** A step is slow, so a thread gets one for so much time that it has computed. */
   private static final long NANOS_PER_STEP = 60_000;
 
-  /** An instruction, with the flags if it is a conditional jump. */
-  private record Step(BusyLoop place, OptionalLong flags) {}
+  private record Step(BusyLoop place, OptionalLong progress, OptionalInt memoryOperand) {}
 
   private PollingLoop() {}
 
@@ -47,18 +46,15 @@ public final class PollingLoop {
 
   private static boolean reachRestingPlace(Tracee tracee, List<Step> round) {
     return SpinProbe.reachRecurringState(tracee, round.size())
-        || outermost(round).filter(place -> returnsUnchanged(tracee, place)).isPresent();
+        || outermost(round).filter(place -> returnsUnchanged(tracee, place, round)).isPresent();
   }
 
   private static Step stepAt(Tracee tracee) {
-    BusyLoop place = BusyLoop.placeOf(tracee);
-    long code = tracee.ptrace().peek(tracee.id(), place.instruction());
-    boolean isConditionalJump = (code & 0xf0) == 0x70 || (code & 0xf0ff) == 0x800f;
+    long code = tracee.nextCode();
     return new Step(
-        place,
-        isConditionalJump
-            ? OptionalLong.of(tracee.registers().get(Registers.FLAGS) & SpinProbe.ARITHMETIC_FLAGS)
-            : OptionalLong.empty());
+        BusyLoop.placeOf(tracee),
+        Cpu.CURRENT.progress(tracee.registers(), code),
+        Cpu.CURRENT.memoryOperand(code));
   }
 
   /** Returns the shortest part of which the whole path is a repetition. */
@@ -81,11 +77,14 @@ public final class PollingLoop {
   }
 
   /** A scan through uniform memory repeats its path too, but moves a pointer. */
-  private static boolean returnsUnchanged(Tracee tracee, BusyLoop place) {
+  private static boolean returnsUnchanged(Tracee tracee, BusyLoop place, List<Step> round) {
     if (!place.reach(tracee)) {
       return false;
     }
-    ByteBuffer before = SpinProbe.state(tracee);
-    return BusyLoop.step(tracee) && place.reach(tracee) && before.equals(SpinProbe.state(tracee));
+    int[] statistics = round.stream().flatMapToInt(step -> step.memoryOperand.stream()).toArray();
+    ByteBuffer before = SpinProbe.state(tracee, statistics);
+    return BusyLoop.step(tracee)
+        && place.reach(tracee)
+        && before.equals(SpinProbe.state(tracee, statistics));
   }
 }

@@ -4,7 +4,7 @@ package dev.ordeal.simulator.linux.ptrace;
  * Answers {@code cpuid} without {@code rdrand}, {@code rdseed} and the number of the real core. A
  * library such as C++'s then takes its random numbers from the kernel, where the seed decides them.
  */
-public final class ProcessorFeatures {
+final class ProcessorFeatures {
   private static final int ARCH_SET_CPUID = 0x1012;
   private static final int CPUID = 0xa20f;
   private static final int BASIC_FEATURES = 1;
@@ -18,15 +18,15 @@ public final class ProcessorFeatures {
   private ProcessorFeatures() {}
 
   /** Lets the instruction fault until the next exec, if the processor can do that. */
-  public static void trap(Tracee tracee) {
+  static void trap(Tracee tracee) {
     tracee.run(Sys.ARCH_PRCTL, ARCH_SET_CPUID, 0);
   }
 
   /** Runs the instruction at which a thread has faulted; returns false if it is another one. */
-  public static boolean emulate(Tracee tracee) {
+  static boolean emulate(Tracee tracee) {
     Registers registers = tracee.registers();
     long place = registers.get(Registers.INSTRUCTION);
-    if ((tracee.ptrace().peek(tracee.id(), place) & 0xffff) != CPUID) {
+    if ((tracee.nextCode() & 0xffff) != CPUID) {
       return false;
     }
     int leaf = (int) registers.get(Registers.RESULT);
@@ -45,11 +45,11 @@ public final class ProcessorFeatures {
     trap(tracee);
     switch (leaf) {
       case BASIC_FEATURES -> {
-        clear(registers, Registers.RCX, RDRAND);
-        clear(registers, Registers.RBX, APIC_ID);
+        clear(registers, Amd64.RCX, RDRAND);
+        clear(registers, Amd64.RBX, APIC_ID);
       }
-      case EXTENDED_FEATURES -> clear(registers, Registers.RBX, RDSEED);
-      case TOPOLOGY, NEWER_TOPOLOGY -> registers.set(Registers.RDX, 0);
+      case EXTENDED_FEATURES -> clear(registers, Amd64.RBX, RDSEED);
+      case TOPOLOGY, NEWER_TOPOLOGY -> registers.set(Amd64.RDX, 0);
       default -> {}
     }
     return hasRun;

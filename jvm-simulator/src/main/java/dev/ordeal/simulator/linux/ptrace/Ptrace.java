@@ -23,15 +23,17 @@ public final class Ptrace {
 
   public static final int SIGKILL = 9;
 
+  /** In place of a descriptor, the working folder. */
+  public static final int AT_FDCWD = -100;
+
   private static final int PEEKTEXT = 1;
   private static final int POKETEXT = 4;
-  private static final int GETREGS = 12;
-  private static final int SETREGS = 13;
-  private static final int GETFPREGS = 14;
   private static final int SETOPTIONS = 0x4200;
   private static final int GETEVENTMSG = 0x4201;
   private static final int GETSIGINFO = 0x4202;
   private static final int SETSIGINFO = 0x4203;
+  private static final int GETREGSET = 0x4204;
+  private static final int SETREGSET = 0x4205;
   private static final int SEIZE = 0x4206;
   private static final int INTERRUPT = 0x4207;
   private static final int GETSIGMASK = 0x420a;
@@ -45,11 +47,10 @@ public final class Ptrace {
   private static final int EPERM = 1;
   private static final int ENOENT = 2;
   private static final int EINTR = 4;
-  private static final int ENOSYS = 38;
+  static final int ENOSYS = 38;
   private static final int O_RDWR_CLOEXEC = 0x8_0002;
   private static final int READ_AND_WRITE = 3;
   private static final int PRIVATE_AND_ANONYMOUS = 0x22;
-  private static final int FLOAT_REGISTER_BYTES = 416;
   private static final int PROCESSOR_MASK_BYTES = 128;
 
   /** The buffer holds so much data, and then two {@code iovec}s or a path. */
@@ -119,19 +120,38 @@ public final class Ptrace {
 
   /** Reads the registers of a stopped thread. */
   public void read(int thread, Registers registers) {
-    request(GETREGS, thread, 0, address);
-    words.get(0, registers.values);
+    Cpu.CURRENT.read(this, thread, registers);
   }
 
   /** Sets the registers of a stopped thread. */
   public void write(int thread, Registers registers) {
-    words.put(0, registers.values);
-    request(SETREGS, thread, 0, address);
+    Cpu.CURRENT.write(this, thread, registers);
   }
 
-  byte[] floatRegisters(int thread) {
-    request(GETFPREGS, thread, 0, address);
-    return bytes(FLOAT_REGISTER_BYTES);
+  void get(int request, int thread, long[] values) {
+    request(request, thread, 0, address);
+    words.get(0, values);
+  }
+
+  void set(int request, int thread, long[] values) {
+    words.put(0, values);
+    request(request, thread, 0, address);
+  }
+
+  /** Returns at most so many bytes of a set of registers. */
+  byte[] registerSet(int thread, int kind, int bytes) {
+    return bytes(transfer(GETREGSET, thread, kind, bytes));
+  }
+
+  void setRegisterSet(int thread, int kind, byte[] values) {
+    buffer.put(0, values);
+    transfer(SETREGSET, thread, kind, values.length);
+  }
+
+  private int transfer(int request, int thread, int kind, int bytes) {
+    buffer.position(DATA_BYTES).putLong(address).putLong(bytes);
+    request(request, thread, kind, address + DATA_BYTES);
+    return buffer.getInt(DATA_BYTES + Long.BYTES);
   }
 
   /** Returns the thread or process that the last event of a thread is about. */
@@ -228,7 +248,7 @@ public final class Ptrace {
   /** The slower way, for older versions of Docker, which offer ptrace without process_vm_readv. */
   private long copyByFile(Sys call, int thread, long remote, int length) {
     buffer.put(DATA_BYTES, Struct.text("/proc/" + thread + "/mem"));
-    long file = linux.call(Sys.OPEN, address + DATA_BYTES, O_RDWR_CLOEXEC, 0, 0);
+    long file = linux.call(Sys.OPENAT, AT_FDCWD, address + DATA_BYTES, O_RDWR_CLOEXEC, 0);
     if (file < 0) {
       return file;
     }
@@ -254,7 +274,7 @@ public final class Ptrace {
   /** Returns whether nothing has this path. The JDK would create two exceptions to tell. */
   public boolean isMissing(String path) {
     buffer.put(0, Struct.text(path));
-    return linux.call(Sys.READLINK, address, address + DATA_BYTES, 1, 0) == -ENOENT;
+    return linux.call(Sys.READLINKAT, AT_FDCWD, address, address + DATA_BYTES, 1) == -ENOENT;
   }
 
   // ---- processors

@@ -12,8 +12,8 @@ import java.util.OptionalLong;
  * Makes C++'s {@code std::random_device} ask the kernel. It prefers {@code rdseed}, which {@link
  * ProcessorFeatures} cannot hide on most processors of AMD.
  */
-public final class RandomDevice {
-  public static final String LIBRARY = "/libstdc++.so";
+final class RandomDevice {
+  static final String LIBRARY = "/libstdc++.so";
 
   private static final String NEXT_NUMBER = "_ZNSt13random_device9_M_getvalEv";
 
@@ -24,7 +24,7 @@ public final class RandomDevice {
   private RandomDevice() {}
 
   /** Changes the open library in a process's memory, if its loader has mapped it. */
-  public static void redirect(Tracee tracee, int descriptor) throws IOException {
+  static void redirect(Tracee tracee, int descriptor) throws IOException {
     Path file = Path.of("/proc/" + tracee.id() + "/fd/" + descriptor);
     String inode = " " + Files.getAttribute(file, "unix:ino") + " ";
     List<String> areas =

@@ -1,30 +1,43 @@
 package dev.ordeal.simulator.linux.ptrace;
 
 import java.util.Arrays;
+import java.util.List;
 
-/** The registers of a stopped thread, in the order of Linux on x86-64. */
+/** The registers of a stopped thread. */
 public final class Registers {
-  public static final int RBX = 5;
-  public static final int R10 = 7;
-  public static final int R9 = 8;
-  public static final int R8 = 9;
-  public static final int RESULT = 10;
-  public static final int RCX = 11;
-  public static final int RDX = 12;
-  public static final int RSI = 13;
-  public static final int RDI = 14;
-  public static final int CALL = 15;
-  public static final int INSTRUCTION = 16;
-  public static final int FLAGS = 18;
-  public static final int STACK = 19;
-  public static final int THREAD_POINTER = 21;
+  /**
+   * Where a processor has the registers that mean the same on all.
+   *
+   * @param number holds the number of a system call before it is made
+   * @param call holds it while the thread stands in the call
+   * @param arithmeticFlags the bits of {@code flags} that comparisons set
+   * @param setByClone those that clone(2) takes from its arguments
+   */
+  record Layout(
+      int count,
+      int number,
+      List<Integer> arguments,
+      int result,
+      int call,
+      int instruction,
+      int stack,
+      int flags,
+      long arithmeticFlags,
+      List<Integer> setByClone) {}
+
+  static final Layout LAYOUT = Cpu.CURRENT.registers();
+
+  public static final int RESULT = LAYOUT.result;
+  public static final int CALL = LAYOUT.call;
+  public static final int INSTRUCTION = LAYOUT.instruction;
+  public static final int STACK = LAYOUT.stack;
 
   /** In {@link #CALL}, makes the kernel skip the call. */
   public static final long NO_CALL = -1;
 
-  private static final int COUNT = 27;
-  private static final int[] ARGUMENTS = {RDI, RSI, RDX, R10, R8, R9};
-  private static final int SYSCALL_BYTES = 2;
+  private static final int COUNT = LAYOUT.count;
+  private static final int[] ARGUMENTS = LAYOUT.arguments.stream().mapToInt(i -> i).toArray();
+  static final int SYSCALL_BYTES = Cpu.CURRENT.callInstruction().length;
 
   final long[] values = new long[COUNT];
 
@@ -59,7 +72,7 @@ public final class Registers {
 
   /** Steps back, so that the thread makes a system call again. */
   public void repeatCall(long number) {
-    values[RESULT] = number;
+    values[LAYOUT.number] = number;
     values[INSTRUCTION] -= SYSCALL_BYTES;
   }
 

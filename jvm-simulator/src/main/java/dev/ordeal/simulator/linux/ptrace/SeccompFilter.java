@@ -20,7 +20,7 @@ public final class SeccompFilter {
   private static final int ADDRESS_LOW = 8;
   private static final int ADDRESS_HIGH = 12;
   private static final int ARGUMENTS = 16;
-  private static final int X86_64 = 0xc000_003e;
+  private static final int LITTLE_ENDIAN_64 = 0xc000_0000;
   private static final int TRAP = 0x0003_0000;
   private static final int ERRNO = 0x0005_0000;
   private static final int TRACE = 0x7ff0_0000;
@@ -62,9 +62,9 @@ public final class SeccompFilter {
     ByteArrayOutputStream code = new ByteArrayOutputStream();
     // Calls of 32-bit code have other numbers.
     add(code, LOAD, ARCHITECTURE, 0, 0);
-    add(code, JUMP_IF_EQUAL, X86_64, 1, 0);
+    add(code, JUMP_IF_EQUAL, LITTLE_ENDIAN_64 | Cpu.CURRENT.abi().elfMachine(), 1, 0);
     add(code, RETURN, TRAP, 0, 0);
-    long afterOwnCall = Vdso.RUN_CALL_ADDRESS + 2;
+    long afterOwnCall = Vdso.RUN_CALL_ADDRESS + Registers.SYSCALL_BYTES;
     add(code, LOAD, ADDRESS_HIGH, 0, 0);
     add(code, JUMP_IF_EQUAL, (int) (afterOwnCall >> Integer.SIZE), 0, 3);
     add(code, LOAD, ADDRESS_LOW, 0, 0);
@@ -80,8 +80,10 @@ public final class SeccompFilter {
     }
     actions.forEach(
         (call, action) -> {
-          add(code, JUMP_IF_EQUAL, call.number(), 0, 1);
-          add(code, RETURN, action, 0, 0);
+          if (Cpu.CURRENT.number(call).isPresent()) {
+            add(code, JUMP_IF_EQUAL, call.number(), 0, 1);
+            add(code, RETURN, action, 0, 0);
+          }
         });
     add(code, RETURN, otherwise, 0, 0);
     return code.toByteArray();

@@ -28,8 +28,6 @@ public final class Spawner {
   private static final int ADDR_NO_RANDOMIZE = 0x40000;
   private static final int PR_SET_SECCOMP = 22;
   private static final int SECCOMP_MODE_FILTER = 2;
-  private static final int PR_SET_TSC = 26;
-  private static final int PR_TSC_SIGSEGV = 2;
   private static final int PR_SET_NO_NEW_PRIVS = 38;
   private static final int USUAL_UMASK = 0b000_010_010;
   private static final int STANDARD_STREAMS = 3;
@@ -95,7 +93,7 @@ public final class Spawner {
     return fixesAddresses;
   }
 
-  /** Returns whether the last process gets its {@link CycleCounter} from virtual time. */
+  /** Returns whether the last process gets its cycle counter from virtual time. */
   public boolean trapsCycleCounter() {
     return trapsCycleCounter;
   }
@@ -138,6 +136,11 @@ public final class Spawner {
    * @throws TracingException if this machine forbids that
    */
   public Tracee spawn(Path directory, SeccompFilter filter) {
+    int page = linux.callFunction("getpagesize");
+    if (page != Vdso.PAGE_BYTES) {
+      throw new TracingException(
+          "Linux has pages of " + page / 1024 + " KiB here; boot a kernel with pages of 4 KiB");
+    }
     Ptrace.require(linux.call(Sys.PIPE2, results, O_CLOEXEC, 0, 0), Sys.PIPE2);
     int reading = buffer.intAt(results);
     int writing = buffer.intAt(results + Integer.BYTES);
@@ -192,11 +195,10 @@ public final class Spawner {
     require(tracee, Sys.CHDIR, pages.put(0, Struct.text(directory.toString())));
     closeDescriptors(tracee);
     for (int i = 0; i < STANDARD_STREAMS; i++) {
-      require(tracee, Sys.OPEN, pages.put(0, Struct.text("/dev/null")), O_RDWR);
+      require(tracee, Sys.OPENAT, Ptrace.AT_FDCWD, pages.put(0, Struct.text("/dev/null")), O_RDWR);
     }
     fixesAddresses = tracee.runAt(Vdso.RUN_CALL_ADDRESS, Sys.PERSONALITY, ADDR_NO_RANDOMIZE) >= 0;
-    require(tracee, Sys.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV);
-    trapsCycleCounter = CycleCounter.faults(tracee, pages);
+    trapsCycleCounter = Cpu.CURRENT.trapCounter(tracee, pages);
   }
 
   private static void closeDescriptors(Tracee tracee) {

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -20,11 +19,8 @@ import java.util.function.Predicate;
 public final class SpinProbe {
   private static final int MOST_STEPS = 1_500;
   private static final int ROUNDS = 3;
-  static final int SIGTRAP = 5;
-  private static final short SYSCALL = 0x050f;
   private static final int RED_ZONE_BYTES = 128;
   private static final int STACK_BYTES = 640;
-  static final int ARITHMETIC_FLAGS = 0x8d5;
 
   private SpinProbe() {}
 
@@ -81,23 +77,20 @@ public final class SpinProbe {
         && path.subList(start, end - length).equals(path.subList(start + length, end));
   }
 
-  /** Runs one instruction; empty if that is a system call, which does not run. */
-  static Optional<Stop> step(Tracee tracee) {
-    long code = tracee.ptrace().peek(tracee.id(), tracee.registers().get(Registers.INSTRUCTION));
-    return (short) code == SYSCALL
-        ? Optional.empty()
-        : Optional.of(tracee.proceed(Ptrace.Until.NEXT_INSTRUCTION));
-  }
-
-  static ByteBuffer state(Tracee tracee) {
+  /** Returns its registers, without the ignored ones, and the top of its stack. */
+  static ByteBuffer state(Tracee tracee, int... ignored) {
     Registers registers = tracee.registers().copy();
     registers.set(Registers.CALL, Registers.NO_CALL);
-    registers.set(Registers.FLAGS, registers.get(Registers.FLAGS) & ARITHMETIC_FLAGS);
+    int flags = Registers.LAYOUT.flags();
+    registers.set(flags, registers.get(flags) & Registers.LAYOUT.arithmeticFlags());
+    for (int each : ignored) {
+      registers.set(each, 0);
+    }
     byte[] stack = new byte[STACK_BYTES];
     tracee.ptrace().readMemory(tracee.id(), registers.get(Registers.STACK) - RED_ZONE_BYTES, stack);
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     all.writeBytes(Struct.longs(registers.values));
-    all.writeBytes(tracee.ptrace().floatRegisters(tracee.id()));
+    all.writeBytes(Cpu.CURRENT.floatRegisters(tracee.ptrace(), tracee.id()));
     all.writeBytes(stack);
     return ByteBuffer.wrap(all.toByteArray());
   }

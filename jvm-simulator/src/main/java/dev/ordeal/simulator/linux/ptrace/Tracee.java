@@ -15,15 +15,14 @@ public final class Tracee {
 
   private static final int SIGPIPE = 13;
   private static final int SIGCONT = 18;
-  private static final byte[] SYSCALL = {0x0f, 0x05};
   private static final int O_RDWR = 2;
   private static final int READ_WRITE_EXECUTE = 7;
   private static final int READ_AND_EXECUTE = 5;
   private static final int MAP_FIXED_NOREPLACE = 0x10_0000;
   private static final int CLONE_THREAD = 0x1_0000;
   private static final int PATH_ON_STACK = 256;
-  private static final int USER_CODE_64 = 0x33;
-  private static final int CODE_SEGMENT = 17;
+  private static final int PR_SET_TSC = 26;
+  private static final int PR_TSC_SIGSEGV = 2;
 
   private final Ptrace ptrace;
   private final SharedPages pages;
@@ -72,6 +71,11 @@ public final class Tracee {
   /** Returns the {@code siginfo_t} of the signal at which it has stopped. */
   public byte[] signalInfo() {
     return ptrace.signalInfo(id);
+  }
+
+  /** Returns the eight bytes at its next instruction. */
+  long nextCode() {
+    return ptrace.peek(id, registers.get(Registers.INSTRUCTION));
   }
 
   // ---- running the program
@@ -161,7 +165,7 @@ public final class Tracee {
   public long run(Sys call, long... arguments) {
     prepare(Vdso.RUN_CALL_ADDRESS, call, arguments);
     nextEvent();
-    return register(Registers.RDI);
+    return realRegisters().argument(0);
   }
 
   /** The same, more slowly, at any {@code syscall} instruction and with or without a filter. */
@@ -169,7 +173,7 @@ public final class Tracee {
     prepare(instruction, call, arguments);
     nextCallStop();
     nextCallStop();
-    return register(Registers.RESULT);
+    return realRegisters().get(Registers.RESULT);
   }
 
   /**
@@ -180,20 +184,25 @@ public final class Tracee {
     if (moved
         || call.number() != registers.get(Registers.CALL)
         || !Arrays.equals(arguments, registers.arguments())) {
-      prepare(Vdso.RUN_CALL_ADDRESS + Vdso.RUN_CALL.length - SYSCALL.length, call, arguments);
+      prepare(Vdso.STOPPING_CALL_ADDRESS, call, arguments);
       nextEvent();
     }
     moved = true;
     ptrace.interrupt(id);
     nextCallStop();
-    return register(Registers.RESULT);
+    return realRegisters().get(Registers.RESULT);
+  }
+
+  /** Asks that reading the cycle counter faults; returns 0 or the negated error number. */
+  long forbidCounter() {
+    return runAt(Vdso.RUN_CALL_ADDRESS, Sys.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV);
   }
 
   private void prepare(long instruction, Sys call, long... arguments) {
     Registers calling = registers.copy();
     calling.set(Registers.CALL, Registers.NO_CALL);
-    calling.set(Registers.RESULT, call.number());
-    calling.set(Registers.INSTRUCTION, instruction);
+    calling.set(Registers.LAYOUT.number(), call.number());
+    Cpu.CURRENT.jump(calling, instruction);
     calling.setArguments(arguments);
     ptrace.write(id, calling);
     moved = true;
@@ -223,15 +232,17 @@ public final class Tracee {
     return stop;
   }
 
-  private long register(int which) {
+  private Registers realRegisters() {
     Registers now = new Registers();
     ptrace.read(id, now);
-    return now.get(which);
+    return now;
   }
 
   /** Runs clone(2); returns the stopped child, in which the call returns 0. */
   public Optional<Tracee> fork(long flags, long stack, long threadPointer) {
-    prepare(Vdso.RUN_CALL_ADDRESS, Sys.CLONE, flags, stack, 0, 0, threadPointer);
+    long[] arguments = {flags, stack, 0, 0, 0};
+    arguments[Cpu.CURRENT.abi().cloning().threadPointer()] = threadPointer;
+    prepare(Vdso.RUN_CALL_ADDRESS, Sys.CLONE, arguments);
     if (nextEvent().event() == Stop.SECCOMP) {
       return Optional.empty();
     }
@@ -242,8 +253,8 @@ public final class Tracee {
     child.await();
     child.registers.restore(registers);
     child.registers.set(Registers.RESULT, 0);
-    child.registers.set(Registers.STACK, child.register(Registers.STACK));
-    child.registers.set(Registers.THREAD_POINTER, child.register(Registers.THREAD_POINTER));
+    Registers cloned = child.realRegisters();
+    Registers.LAYOUT.setByClone().forEach(each -> child.registers.set(each, cloned.get(each)));
     nextEvent();
     return Optional.of(child);
   }
@@ -261,7 +272,7 @@ public final class Tracee {
       } while (stop.isEnd() && stop.thread() != process && stop.thread() != id);
     } while (expected(stop).event() == Stop.NO_EVENT);
     if (stop.event() != Stop.EXEC) {
-      return register(Registers.RDI);
+      return realRegisters().argument(0);
     }
     id = process;
     nextCallStop();
@@ -272,16 +283,16 @@ public final class Tracee {
   /** Maps the shared pages into a new program, by calls from a borrowed place in its code. */
   void mapPages() {
     ptrace.read(id, registers);
-    if (registers.get(CODE_SEGMENT) != USER_CODE_64) {
+    if (!Cpu.CURRENT.has64Bits(this)) {
       throw new TracingException("it is a 32-bit program");
     }
     long place = registers.get(Registers.INSTRUCTION) & -Long.BYTES;
     long path = registers.get(Registers.STACK) - PATH_ON_STACK;
     byte[] code = Struct.longs(ptrace.peek(id, place));
     byte[] name = Struct.text(pages.file());
-    ptrace.patch(id, place, SYSCALL);
+    ptrace.patch(id, place, Cpu.CURRENT.callInstruction());
     ptrace.patch(id, path, name);
-    long file = Ptrace.require(runAt(place, Sys.OPEN, path, O_RDWR), Sys.OPEN);
+    long file = Ptrace.require(runAt(place, Sys.OPENAT, Ptrace.AT_FDCWD, path, O_RDWR), Sys.OPENAT);
     int flags = SharedPages.MAP_SHARED | MAP_FIXED_NOREPLACE;
     Ptrace.require(
         runAt(

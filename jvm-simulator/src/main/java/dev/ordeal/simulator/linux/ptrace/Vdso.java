@@ -2,19 +2,26 @@ package dev.ordeal.simulator.linux.ptrace;
 
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * A shared library that replaces the kernel's vdso(7). With it, programs read virtual time without
  * stopping.
  */
 final class Vdso {
-  /** Makes one call that the filter lets pass, and then stops with its result in {@code rdi}. */
-  static final byte[] RUN_CALL =
-      code(
-          "0f05", // syscall
-          "4889c7", // mov rdi, rax
-          "b827000000", // mov eax, getpid
-          "0f05"); // syscall
+  /**
+   * The processor's part.
+   *
+   * @param runCall makes one call that the filter lets pass, and ends with another one that stops,
+   *     with the result as its first argument
+   * @param look begins each function
+   */
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+  record Code(
+      String version, int versionHash, byte[] runCall, byte[] look, List<Function> functions) {}
+
+  @SuppressWarnings("ArrayRecordComponent")
+  record Function(String name, byte[] body) {}
 
   static final int PAGE_BYTES = 0x1000;
   private static final int DYNAMIC = 0x100;
@@ -27,58 +34,13 @@ final class Vdso {
 
   static final long RUN_CALL_ADDRESS = SharedPages.BASE + CODE;
 
-  /**
-   * Begins each function. Leaves the monotonic time in rax, ready to be divided by a second in rcx.
-   */
-  private static byte[] look(int nanos) {
-    return code(
-        "49b800100000807e0000", // mov r8, the clock in SharedPages
-        "49ff4808", // dec qword [r8+8]
-        "7f07", // jg over the call
-        "b818000000", // mov eax, sched_yield
-        "0f05", // syscall
-        "498300" + HexFormat.of().toHexDigits((byte) nanos), // add qword [r8], nanos
-        "498b00", // mov rax, [r8]
-        "31d2", // xor edx, edx
-        "b900ca9a3b"); // mov ecx, 1000000000
-  }
-
-  private static final byte[] CLOCK_GETTIME =
-      code(
-          "85ff740a", // if edi is CLOCK_REALTIME,
-          "83ff057405", // CLOCK_REALTIME_COARSE
-          "83ff0b7504", // or CLOCK_TAI:
-          "49034010", // add rax, [r8+16]
-          "48f7f1", // div rcx
-          "488906", // mov [rsi], rax
-          "48895608", // mov [rsi+8], rdx
-          "31c0c3"); // return 0
-
-  private static final byte[] GETTIMEOFDAY =
-      code(
-          "4885f67403", // unless rsi is null:
-          "488916", // mov [rsi], rdx
-          "4885ff7419", // if rdi is null, go to the end
-          "49034010", // add rax, [r8+16]
-          "48f7f1", // div rcx
-          "488907", // mov [rdi], rax
-          "89d031d2", // mov eax, edx; xor edx, edx
-          "b9e8030000f7f1", // mov ecx, 1000; div ecx
-          "48894708", // mov [rdi+8], rax
-          "31c0c3"); // return 0
-
-  private static final byte[] TIME =
-      code(
-          "49034010", // add rax, [r8+16]
-          "48f7f1", // div rcx
-          "4885ff7403", // unless rdi is null:
-          "488907", // mov [rdi], rax
-          "c3"); // ret
+  static final long STOPPING_CALL_ADDRESS =
+      RUN_CALL_ADDRESS + Cpu.CURRENT.vdso(0).runCall.length - Cpu.CURRENT.callInstruction().length;
 
   private static final byte[] HEADER =
       code(
           "7f454c46020101000000000000000000", // ELF, 64 bits, little-endian
-          "03003e0001000000", // a shared object for x86-64
+          "0300000001000000", // a shared object, with room for the processor
           "0000000000000000", // no entry point
           "4000000000000000", // program headers follow
           "000000000000000000000000", // no sections, no flags
@@ -87,9 +49,11 @@ final class Vdso {
   private static final byte[] VERSION_DEFINITION =
       code(
           "0100000002000100", // index 2, with one name
-          "f675ae03", // the hash of that name
+          "00000000", // room for the hash of that name
           "1400000000000000"); // its place follows, and no other version
 
+  private static final int E_MACHINE = 18;
+  private static final int VD_HASH = 8;
   private static final int PT_LOAD = 1;
   private static final int PT_DYNAMIC = 2;
   private static final int READABLE = 4;
@@ -109,12 +73,11 @@ final class Vdso {
   private final ByteBuffer image = Struct.of(PAGE_BYTES);
   private final ByteBuffer symbols = at(SYMBOLS + SYMBOL_BYTES);
   private final ByteBuffer names = at(NAMES + 1).put(Struct.text("linux-vdso.so.1"));
-  private final ByteBuffer text = at(CODE).put(RUN_CALL);
-
-  private final byte[] look;
+  private final ByteBuffer text = at(CODE);
+  private final Code code;
 
   private Vdso(int lookNanos) {
-    look = look(lookNanos);
+    code = Cpu.CURRENT.vdso(lookNanos);
   }
 
   static byte[] image(int lookNanos) {
@@ -122,7 +85,7 @@ final class Vdso {
   }
 
   private byte[] build() {
-    image.put(HEADER);
+    image.put(HEADER).putShort(E_MACHINE, (short) Cpu.CURRENT.abi().elfMachine());
     segment(PT_LOAD, READABLE | EXECUTABLE, 0, PAGE_BYTES);
     segment(PT_DYNAMIC, READABLE, DYNAMIC, HASH - DYNAMIC);
     at(DYNAMIC)
@@ -131,13 +94,17 @@ final class Vdso {
         .put(Struct.longs(DT_SYMTAB, SYMBOLS, DT_SYMENT, SYMBOL_BYTES))
         .put(Struct.longs(DT_VERDEF, VERSION, DT_VERSYM, SYMBOL_VERSIONS));
     at(VERSION).put(VERSION_DEFINITION).putInt(names.position() - NAMES);
-    names.put(Struct.text("LINUX_2.6"));
-    at(SYMBOL_VERSIONS).asShortBuffer().put(new short[] {0, 2, 2, 2});
-    // One bucket, whose chain leads through the symbols 1, 2 and 3.
-    at(HASH).asIntBuffer().put(new int[] {1, 4, 1, 0, 2, 3, 0});
-    function("__vdso_clock_gettime", CLOCK_GETTIME);
-    function("__vdso_gettimeofday", GETTIMEOFDAY);
-    function("__vdso_time", TIME);
+    image.putInt(VERSION + VD_HASH, code.versionHash);
+    names.put(Struct.text(code.version));
+    text.put(code.runCall);
+    int count = code.functions.size();
+    // One bucket, whose chain leads through all symbols.
+    ByteBuffer chain = at(HASH).put(Struct.ints(1, count + 1, 1, 0));
+    for (int symbol = 1; symbol <= count; symbol++) {
+      chain.putInt(symbol == count ? 0 : symbol + 1);
+      image.putShort(SYMBOL_VERSIONS + symbol * Short.BYTES, (short) 2);
+      add(code.functions.get(symbol - 1));
+    }
     return Struct.bytes(image);
   }
 
@@ -145,18 +112,18 @@ final class Vdso {
     image.putInt(type).putInt(flags).put(Struct.longs(start, start, start, length, length, length));
   }
 
-  private void function(String name, byte[] body) {
+  private void add(Function function) {
     symbols.putInt(names.position() - NAMES).putShort(GLOBAL_FUNCTION).putShort(ANY_SECTION);
-    symbols.putLong(text.position()).putLong(look.length + body.length);
-    names.put(Struct.text(name));
-    text.put(look).put(body);
+    symbols.putLong(text.position()).putLong(code.look.length + function.body.length);
+    names.put(Struct.text(function.name));
+    text.put(code.look).put(function.body);
   }
 
   private ByteBuffer at(int offset) {
     return Struct.wrap(Struct.bytes(image)).position(offset);
   }
 
-  private static byte[] code(String... instructions) {
+  static byte[] code(String... instructions) {
     return HexFormat.of().parseHex(String.join("", instructions));
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.linux.AccountFile;
 import dev.ordeal.simulator.linux.JavaFiles;
 import dev.ordeal.simulator.linux.JavaProcess;
@@ -147,7 +148,8 @@ record JavaStart(JavaProcess process, Path home, Path folder, Optional<String> v
     all.put(
         "java.library.path",
         variable("LD_LIBRARY_PATH").map(path -> path + ":").orElse("")
-            + "/usr/java/packages/lib:/usr/lib/x86_64-linux-gnu/jni:/usr/lib/x86_64-linux-gnu:/usr/lib/jni:/usr/lib64:/lib64:/lib:/usr/lib");
+            + "/usr/java/packages/lib:/usr/lib/%1$s-linux-gnu/jni:/usr/lib/%1$s-linux-gnu:/usr/lib/jni:/usr/lib64:/lib64:/lib:/usr/lib"
+                .formatted(Architecture.current().orElseThrow().machine()));
     all.put("user.dir", folder.toString());
     all.put("user.name", AccountFile.USERS.nameOf(process.user()).orElse("?"));
     all.put("user.home", AccountFile.USERS.homeOf(process.user()).orElse("?"));

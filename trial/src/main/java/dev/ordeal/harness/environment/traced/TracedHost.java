@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.harness.environment.stdio.ProgramHost;
 import dev.ordeal.harness.target.Library;
+import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.linux.StdioKernel;
 import dev.ordeal.simulator.linux.TracerThread;
 import java.nio.file.Path;
@@ -55,9 +56,9 @@ public final class TracedHost implements ProgramHost {
   public static void check() throws EnvironmentException {
     String system = System.getProperty("os.name");
     String processor = System.getProperty("os.arch");
-    if (!system.equals("Linux") || !processor.equals("amd64")) {
+    if (!system.equals("Linux") || Architecture.current().isEmpty()) {
       throw new EnvironmentException(
-          "programs can be simulated only by Linux on x86-64, not by %s on %s; use --on local"
+          "programs can be simulated only by Linux on x86-64 or arm64, not by %s on %s; use --on local"
               .formatted(system, processor));
     }
     Optional<String> missing =

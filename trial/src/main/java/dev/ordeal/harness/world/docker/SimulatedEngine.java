@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.jvm.ContainerNode;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.history.text.Json;
+import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
  * The container engine of one run of a test. It gets images from the real one, and nothing else.
  */
 public final class SimulatedEngine {
+  private static final Architecture PROCESSOR = Architecture.current().orElse(Architecture.AMD64);
+
   /** A kind of object, perhaps its name, and what to do. Only the name of an image has slashes. */
   private static final Pattern PATH = Pattern.compile("/(\\w+)(?:/(.+)(?=/))?/?(.*)");
 
@@ -125,8 +128,8 @@ public final class SimulatedEngine {
                   .put("Version", "25.0.0")
                   .put("ServerVersion", "25.0.0")
                   .put("ApiVersion", "1.44")
-                  .put("Arch", "amd64")
-                  .put("Architecture", "x86_64")
+                  .put("Arch", PROCESSOR.dockerName())
+                  .put("Architecture", PROCESSOR.machine())
                   .put("Os", "linux")
                   .put("OSType", "linux")
                   .put("OperatingSystem", "Ordeal's simulation")
@@ -176,7 +179,7 @@ public final class SimulatedEngine {
     ObjectNode all =
         EngineResponse.object()
             .put("Id", image.digest())
-            .put("Architecture", "amd64")
+            .put("Architecture", PROCESSOR.dockerName())
             .put("Os", "linux");
     ObjectNode config = all.putObject("Config");
     image.config().entryPoint().forEach(config.putArray("Entrypoint")::add);
