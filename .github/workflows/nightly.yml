@@ -172,6 +172,32 @@ jobs:
           JAVA_HOME_NEWEST: ${{ steps.jdk.outputs.path }}
         run: .ci/newest-jdk
 
+  # The simulated kernel on a real Arm processor. Without one, .ci/arm64 tests it under emulation.
+  arm64:
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+          cache: maven
+      - name: Install what the test programs need
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends golang-go python3-psutil
+      - name: Run the tests of the simulated kernel
+        env:
+          ORDEAL_ALLOWED_SKIPS: ORDINARY_USER
+        run: >-
+          sudo --preserve-env env "PATH=$PATH" mvn -B -ntp verify -Pslow -Dordeal.nightly -pl trial -am
+          -Dtest='Linux*Tests,Traced*Tests' -Dsurefire.failIfNoSpecifiedTests=false
+
   # Damaged files must be read or refused; a build tries a thousand of each kind.
   fuzz:
     runs-on: ubuntu-24.04

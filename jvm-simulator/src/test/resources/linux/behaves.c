@@ -8,6 +8,13 @@
 #include <sys/auxv.h>
 #include <sys/random.h>
 
+// Under emulation, single steps are slow: computations are shorter, and a spin rests only once.
+#ifdef EMULATED
+enum { WORK = 250000, SPIN_MICROS = 500 };
+#else
+enum { WORK = 1000000, SPIN_MICROS = 5000 };
+#endif
+
 static long millis(clockid_t clock) {
   struct timespec time;
   clock_gettime(clock, &time);
@@ -19,7 +26,7 @@ static void *draw(void *unused) {
     long number;
     getrandom(&number, sizeof number, 0);
     dprintf(1, "%d %lx %lx %p %llu\n", gettid(), number, *(long *) getauxval(AT_RANDOM),
-            malloc(1), __builtin_ia32_rdtsc());
+            malloc(1), CYCLES());
   }
   return NULL;
 }
@@ -28,7 +35,7 @@ static void chance(void) {
   pid_t child = CHILD(draw(NULL));
   pthread_t thread = start(draw);
   // Long enough for the watchdog to stop it somewhere.
-  for (long i = 0, x = 3; i < 20000000; i++) x = (x + 12345) / (i % 7 + 1);
+  for (long i = 0, x = 3; i < 20 * WORK; i++) x = (x + 12345) / (i % 7 + 1);
   draw(NULL);
   pthread_join(thread, NULL);
   status_of(child);
@@ -74,7 +81,7 @@ static void count_forever(void) {
 static volatile int done;
 
 static void *finish(void *unused) {
-  usleep(5000);
+  usleep(SPIN_MICROS);
   done = 1;
   return NULL;
 }
@@ -96,7 +103,7 @@ static void compute_and_poll(void) {
   start(finish);
   struct timespec before, after;
   clock_gettime(CLOCK_MONOTONIC, &before);
-  while (rounds < 2000000) long_round();
+  while (rounds < 2 * WORK) long_round();
   clock_gettime(CLOCK_MONOTONIC, &after);
   dprintf(1, "computed in %ld ms\n", (after.tv_nsec - before.tv_nsec) / 1000000);
   while (!done) long_round();
@@ -112,19 +119,35 @@ static int skip_space(void) {
 static void scan_and_poll(void) {
   start(finish);
   long before = millis(CLOCK_MONOTONIC);
-  for (int line = 0; line < 4000000; line++) {
+  for (int line = 0; line < 4 * WORK; line++) {
     for (position = 0; skip_space();) {}
   }
   dprintf(1, "scanned in %ld ms\n", millis(CLOCK_MONOTONIC) - before);
-  // No register ever holds this count.
+  // On x86-64, no register ever holds this count.
   before = millis(CLOCK_MONOTONIC);
-  rounds = 200000000;
+  rounds = 200 * WORK;
+#ifdef __aarch64__
+  while (--rounds) {}
+#else
   __asm__ volatile("1: decq %0; jnz 1b" : "+m"(rounds));
+#endif
   dprintf(1, "counted in %ld ms\n", millis(CLOCK_MONOTONIC) - before);
   // A register holds this one where a round begins.
   for (;; rounds++) {
     if (done) return;
   }
+}
+
+// On arm64, these are loops of ldxr and stxr, which single steps alone would never leave.
+#ifdef __aarch64__
+__attribute__((target("no-outline-atomics")))
+#endif
+static void add_and_lock(void) {
+  start(finish);
+  while (!__atomic_exchange_n(&done, 0, __ATOMIC_ACQUIRE)) {}
+  long before = millis(CLOCK_MONOTONIC);
+  for (int i = 0; i < 30 * WORK; i++) __atomic_fetch_add(&rounds, 1, __ATOMIC_SEQ_CST);
+  dprintf(1, "added in %ld ms, lost %ld\n", millis(CLOCK_MONOTONIC) - before, 30 * WORK - rounds);
 }
 
 static void search_modules(void) {
@@ -143,9 +166,16 @@ static void load_dump(int is_pipe) {
 }
 
 static void features(void) {
+#ifdef __aarch64__
+  dprintf(1, "vectors %ld, random %ld\n", getauxval(AT_HWCAP) >> 1 & 1, getauxval(AT_HWCAP2) >> 16 & 1);
+  register long pointer __asm__("x17") = 0x1000;
+  __asm__ volatile("pacia1716" : "+r"(pointer));
+  dprintf(1, "signed pointer %lx\n", pointer);
+#else
   unsigned a, b, c, d;
   __asm__("cpuid" : "=a"(a), "=b"(b), "=c"(c), "=d"(d) : "a"(1));
-  dprintf(1, "sse2 %d, rdrand %d\n", d >> 26 & 1, c >> 30 & 1);
+  dprintf(1, "vectors %d, random %d\n", d >> 26 & 1, c >> 30 & 1);
+#endif
 
   // As std::random_device{}() does. A std::string begins with its text and its length.
   void *cpp = dlopen("libstdc++.so.6", RTLD_NOW);
@@ -163,7 +193,7 @@ int main(int count, char **words) {
   if (!strcmp(what, "serve")) serve();
   if (!strcmp(what, "dial")) dial(words[2], atoi(words[3]));
   if (!strcmp(what, "assert")) assert(count == 0);
-  if (!strcmp(what, "refused")) puts(syscall(SYS_sysfs, 3) < 0 ? strerror(errno) : "passed");
+  if (!strcmp(what, "refused")) puts(syscall(SYS_kcmp, 0, 0) < 0 ? strerror(errno) : "passed");
   if (!strcmp(what, "ioctl")) sockatmark(socket(AF_INET, SOCK_STREAM, 0));
   if (!strcmp(what, "vdso")) *(char *) getauxval(AT_SYSINFO_EHDR) = 0x7f;
   if (!strcmp(what, "killpg")) killpg(getpgrp(), SIGTERM);
@@ -173,6 +203,7 @@ int main(int count, char **words) {
   if (!strcmp(what, "polls")) poll_and_count();
   if (!strcmp(what, "long-rounds")) compute_and_poll();
   if (!strcmp(what, "short-rounds")) scan_and_poll();
+  if (!strcmp(what, "atomics")) add_and_lock();
   if (!strcmp(what, "features")) features();
   if (!strcmp(what, "modules")) search_modules();
   if (!strcmp(what, "dump")) load_dump(0), load_dump(1);

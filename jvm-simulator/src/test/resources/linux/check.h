@@ -21,6 +21,14 @@
 // Runs statements in a child process, and gives its id.
 #define CHILD(...) ({ pid_t id = fork(); if (id == 0) { __VA_ARGS__; _exit(0); } id; })
 
+#ifdef __aarch64__
+#define MACHINE "aarch64"
+#define CYCLES() ({ unsigned long long n; __asm__ volatile("mrs %0, cntvct_el0" : "=r"(n)); n; })
+#else
+#define MACHINE "x86_64"
+#define CYCLES() __builtin_ia32_rdtsc()
+#endif
+
 static void show(int line, const char *text, long value) {
   if (value == -1) {
     dprintf(1, "%d: %s fails: %s\n", line, text, strerror(errno));

@@ -12,7 +12,7 @@ int main(void) {
   SHOW(getrandom(&one, 8, 0) + getrandom(&other, 8, 0));
   SHOW(one != other);
   struct utsname names;
-  SHOW(uname(&names), strcmp(names.sysname, "Linux") || strcmp(names.machine, "x86_64"));
+  SHOW(uname(&names), strcmp(names.sysname, "Linux") || strcmp(names.machine, MACHINE));
   struct sysinfo info;
   SHOW(sysinfo(&info), info.totalram * info.mem_unit > info.freeram && info.uptime > 0);
   cpu_set_t processors;

@@ -30,6 +30,20 @@ static int thrice_while_blocked(int signal) {
   return count;
 }
 
+// On arm64, a tracer sees a false x7 at the call that unblocks a signal.
+#ifdef __aarch64__
+static long register_after_handler(void) {
+  sigset_t *set = only(SIGUSR1);
+  sigprocmask(SIG_BLOCK, set, NULL);
+  raise(SIGUSR1);
+  long kept;
+  __asm__ volatile("mov x0, %2; mov x1, %1; mov x2, 0; mov x3, 8; mov x7, 77; mov x8, %3; svc 0; mov %0, x7"
+                   : "=r"(kept) : "r"(set), "i"(SIG_UNBLOCK), "i"(SYS_rt_sigprocmask)
+                   : "x0", "x1", "x2", "x3", "x7", "x8", "memory");
+  return kept;
+}
+#endif
+
 static void handlers(void) {
   SHOW(handle(SIGKILL, 0));
   SHOW(thrice_while_blocked(SIGUSR1));
@@ -37,6 +51,9 @@ static void handlers(void) {
   SHOW(last.si_pid == getpid() && last.si_uid == getuid() && last.si_code == SI_USER);
   SHOW(status_of(CHILD(handle(SIGTERM, SA_RESETHAND); SHOW(raise(SIGTERM)); raise(SIGTERM))));
   SHOW(raise(SIGWINCH));
+#ifdef __aarch64__
+  SHOW(register_after_handler());
+#endif
   SHOW(status_of(CHILD(abort())));
 }
 

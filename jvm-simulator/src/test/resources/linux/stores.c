@@ -105,13 +105,13 @@ static void strays(const char *folder) {
 }
 
 static void trace_stack(int signal) {
-  syscall(SYS_sysfs, 3);
+  syscall(SYS_kcmp, 0, 0);
   abort();
 }
 
 // Crashes long after a refused call, or makes one only in the handler of its crash.
 static void crashes(const char *when) {
-  if (!strcmp(when, "late")) syscall(SYS_sysfs, 3), sleep(2);
+  if (!strcmp(when, "late")) syscall(SYS_kcmp, 0, 0), sleep(2);
   if (!strcmp(when, "handled")) signal(SIGSEGV, trace_stack);
   *(volatile int *) 0 = 1;
 }
@@ -122,7 +122,7 @@ int main(int count, char **words) {
   if (!strcmp(words[1], "suffers")) suffers();
   if (!strcmp(words[1], "reserves")) reserves();
   if (!strcmp(words[1], "strays")) strays(words[2]);
-  if (!strcmp(words[1], "refused") && syscall(SYS_sysfs, 3) < 0) abort();
+  if (!strcmp(words[1], "refused") && syscall(SYS_kcmp, 0, 0) < 0) abort();
   if (!strcmp(words[1], "crashes")) crashes(words[2]);
   if (!strcmp(words[1], "aborts")) status_of(CHILD(abort()));
 }

@@ -23,9 +23,9 @@ static void clocks(void) {
   SHOW(before / 1000 <= micros && micros <= nanos / 1000 && nanos <= now(CLOCK_REALTIME));
   SHOW(labs(time(NULL) - day.tv_sec) < 1000);
   SHOW(gettimeofday(&day, NULL));
-  long cycles = __builtin_ia32_rdtsc(), end = now(CLOCK_MONOTONIC) + 2 * MILLI;
+  long cycles = CYCLES(), end = now(CLOCK_MONOTONIC) + 2 * MILLI;
   while (now(CLOCK_MONOTONIC) < end) {}
-  SHOW(__builtin_ia32_rdtsc() > cycles);
+  SHOW(CYCLES() > cycles);
 }
 
 static void ignore(int signal) {}

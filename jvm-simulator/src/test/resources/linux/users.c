@@ -12,6 +12,13 @@
 #include <sys/un.h>
 #include <utime.h>
 
+// The C library would make a newer call, which is the only one on arm64.
+#ifdef SYS_utime
+#define OLD_CALL(name, ...) syscall(SYS_##name, __VA_ARGS__)
+#else
+#define OLD_CALL(name, ...) name(__VA_ARGS__)
+#endif
+
 #define APART(...) SHOW_STATUS(CHILD(__VA_ARGS__))
 #define SHOW_STATUS(child) show(__LINE__, "status", status_of(child))
 #define WATCHED (1 << CAP_CHOWN | 1 << CAP_KILL | 1 << CAP_SETUID)
@@ -101,7 +108,7 @@ static void files(void) {
   SHOW(opens("grouped", O_WRONLY));
   SHOW(chmod("grouped", 0777));
   SHOW(utime("grouped", NULL));
-  SHOW(syscall(SYS_utime, "grouped", &(struct utimbuf) {1, 2}));
+  SHOW(OLD_CALL(utime, "grouped", &(struct utimbuf) {1, 2}));
   SHOW(opens("sticky/roots", O_RDONLY));
   SHOW(unlink("sticky/roots"));
   SHOW(opens("sticky/own", O_CREAT));
@@ -114,7 +121,7 @@ static void files(void) {
   SHOW(chown("sticky/own", -1, 71));
   SHOW(chown("sticky/own", 5, 70));
   struct stat about;
-  SHOW(syscall(SYS_utimes, "sticky/own", (struct timeval[]) {{1, 2}, {3, 4}}));
+  SHOW(OLD_CALL(utimes, "sticky/own", (struct timeval[]) {{1, 2}, {3, 4}}));
   SHOW((stat("sticky/own", &about), about.st_mtim.tv_sec + about.st_mtim.tv_nsec));
   SHOW(access("/dev/null", W_OK));
 }

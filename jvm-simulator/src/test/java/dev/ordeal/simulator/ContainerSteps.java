@@ -30,6 +30,10 @@ final class ContainerSteps {
     try {
       switch (verb) {
         case "container" -> host.setContainer(container(host, words));
+        case "host-java" ->
+            host.watchJava(
+                process ->
+                    host.hostJava(process, hosted(process.arguments()), why -> print(host, why)));
         case "root" -> host.setRoot(true);
         case "beside" -> exec(host, new Exec(shell(words)));
         case "beside-as" ->
@@ -51,6 +55,19 @@ final class ContainerSteps {
     } catch (IOException e) {
       print(host, "refused: " + e.getMessage());
     }
+  }
+
+  /** Reads {@code java -cp FOLDER CLASS}, where the machine has the same folder. */
+  private static HostedProgram hosted(List<String> command) {
+    Path classes = Path.of(command.get(2));
+    return new HostedProgram(
+        List.of(new HostedProgram.Entry(classes, classes)),
+        command.get(3),
+        List.of(),
+        List.of(),
+        List.of(),
+        Map.of("user.dir", "/data"),
+        Map.of());
   }
 
   private static void print(LinuxHost host, String text) {

@@ -149,7 +149,12 @@ class LinuxContainerTests {
     Files.createSymbolicLink(image.path("/escape"), outside);
     Files.createSymbolicLink(image.path("/linked"), Path.of("/data"));
     Files.createSymbolicLink(image.path("/bin/movable"), Path.of("/opt/bin/movable"));
-    Path loader = Path.of("/lib64/ld-linux-x86-64.so.2");
+    Path loader =
+        Path.of(
+            switch (Architecture.current().orElseThrow()) {
+              case AMD64 -> "/lib64/ld-linux-x86-64.so.2";
+              case ARM64 -> "/lib/ld-linux-aarch64.so.1";
+            });
     Files.createSymbolicLink(image.path("/opt/loader"), loader);
     compile(image, "/opt/lib/libown.so", "-shared", "-fPIC");
     compile(

@@ -175,9 +175,9 @@ class LinuxDiskTests {
   @Test
   void a_refused_call_is_offered_as_a_cause_only_shortly_before_a_crash() {
     assertThat(lines)
-        .filteredOn(line -> line.contains("possible cause") && line.contains("sysfs"))
+        .filteredOn(line -> line.contains("possible cause") && line.contains("kcmp"))
         .containsExactly(
-            "note: a possible cause: shortly before stores failed on refused, it found that the simulation refuses the system call sysfs");
+            "note: a possible cause: shortly before stores failed on refused, it found that the simulation refuses the system call kcmp");
   }
 
   @Test

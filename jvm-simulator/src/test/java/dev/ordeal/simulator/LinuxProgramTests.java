@@ -89,7 +89,7 @@ class LinuxProgramTests {
               "n3: Connection timed out",
               "n4: Connection refused",
               "n5: Function not implemented",
-              "note: the simulation refuses the system call sysfs with ENOSYS",
+              "note: the simulation refuses the system call kcmp with ENOSYS",
               "note: the simulation refuses ioctl 0x8905 with ENOTTY");
     }
   }
@@ -248,9 +248,15 @@ class LinuxProgramTests {
   @Test
   void a_polling_loop_rests_and_a_computation_does_not() throws Exception {
     assertThat(
-            Script.run(exec("n1", "long-rounds"), exec("n2", "short-rounds"), "wait 1000", "notes"))
+            Script.run(
+                exec("n1", "long-rounds"),
+                exec("n2", "short-rounds"),
+                exec("n3", "atomics"),
+                "wait 1000",
+                "notes"))
         .contains("n1: computed in 0 ms", "n1 ended with 0")
         .contains("n2: scanned in 0 ms", "n2: counted in 0 ms", "n2 ended with 0")
+        .contains("n3: added in 0 ms, lost 0")
         .noneMatch(line -> line.contains("busy loop"));
   }
 
@@ -260,7 +266,7 @@ class LinuxProgramTests {
     boolean shows = flags.contains(" rdrand") && !flags.contains(" cpuid_fault");
 
     assertThat(Script.run(exec("n1", "features"), "wait 1000"))
-        .contains("n1: sse2 1, rdrand " + (shows ? 1 : 0))
+        .contains("n1: vectors 1, random " + (shows ? 1 : 0))
         .anyMatch(line -> line.matches("n1: random_device (\\d+) (?!\\1$)\\d+"))
         .isEqualTo(
             SimulatorTester.run(Script.class, List.of(), exec("n1", "features"), "wait 1000"));
