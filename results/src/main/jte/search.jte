@@ -11,7 +11,7 @@
     !{var table = new dev.ordeal.report.search.RecoveryTable(search.recovery());}
     <section id="recovery">
     <h2>Time until the tests passed again</h2>
-    <div class="scroll recovery">
+    <div class="scroll">
     <table class="cards">
     <thead><tr><th>Service</th>@for(var fault : table.faults())<th>${fault}</th>@endfor</tr></thead>
     <tbody>
