@@ -137,7 +137,8 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
     vector.seed(random);
     Cpu.CURRENT.afterExec(tracee, vector);
     if (!spawner().trapsCycleCounter()) {
-      note("programs can read this machine's cycle counter, unless they are in Go");
+      note(
+          "programs can read this machine's cycle counter, unless they are in Go; timers that use it follow real time. On arm64, Linux 6.12 prevents that");
     }
     return vector;
   }

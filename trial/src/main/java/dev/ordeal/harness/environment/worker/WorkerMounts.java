@@ -82,7 +82,7 @@ record WorkerMounts(List<Path> readOnly, List<Path> writable) {
         .filter(Files::exists);
   }
 
-  /** Returns a path, and what it becomes as each of its links is followed. */
+  /** Resolves the symbolic links of a path one at a time, and returns every stage. */
   private static Stream<Path> hops(Path path) {
     try {
       for (int count = 1; count <= path.getNameCount(); count++) {

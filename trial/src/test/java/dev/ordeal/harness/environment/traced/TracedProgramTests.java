@@ -224,7 +224,11 @@ class TracedProgramTests implements NodeProgram.Listener {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"c.usleep(0)", "c.syscall(202, bytes(4), 128, 0, bytes(16))"})
+  @ValueSource(
+      strings = {
+        "c.usleep(0)",
+        "c.syscall(202 if __import__('os').uname().machine == 'x86_64' else 98, bytes(4), 128, 0, bytes(16))"
+      })
   void a_wait_of_no_length_lets_other_threads_run(String wait) throws Exception {
     python(
         """
