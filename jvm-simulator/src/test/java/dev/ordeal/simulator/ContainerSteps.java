@@ -60,13 +60,16 @@ final class ContainerSteps {
   /** Reads {@code java -cp FOLDER CLASS}, where the machine has the same folder. */
   private static HostedProgram hosted(List<String> command) {
     Path classes = Path.of(command.get(2));
+    Map<String, String> defaults = new HashMap<>();
+    System.getProperties().forEach((name, value) -> defaults.put((String) name, (String) value));
+    defaults.put("user.dir", "/data");
     return new HostedProgram(
         List.of(new HostedProgram.Entry(classes, classes)),
         command.get(3),
         List.of(),
         List.of(),
         List.of(),
-        Map.of("user.dir", "/data"),
+        defaults,
         Map.of());
   }
 
