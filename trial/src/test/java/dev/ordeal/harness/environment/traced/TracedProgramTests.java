@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.sim.VirtualLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
+import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
@@ -224,21 +225,18 @@ class TracedProgramTests implements NodeProgram.Listener {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "c.usleep(0)",
-        "c.syscall(202 if __import__('os').uname().machine == 'x86_64' else 98, bytes(4), 128, 0, bytes(16))"
-      })
+  @ValueSource(strings = {"c.usleep(0)", "c.syscall(futex, bytes(4), 128, 0, bytes(16))"})
   void a_wait_of_no_length_lets_other_threads_run(String wait) throws Exception {
     python(
         """
     import ctypes, threading
+    futex = %s
     c = ctypes.CDLL(None)
     timer = threading.Timer(0.0001, print, ["done"])
     timer.start()
     while timer.is_alive(): %s
     """
-            .formatted(wait));
+            .formatted(Sys.FUTEX.number(), wait));
 
     assertThat(lines).containsExactly("done");
     assertThat(host.failure()).isEmpty();
