@@ -4,7 +4,7 @@ import dev.ordeal.history.text.Sha256;
 import java.io.IOException;
 import java.util.UUID;
 
-/** The Docker volume with the unpacked images. Each {@link UserCache} has its own. */
+/** The Docker volume with the unpacked images. Each cache folder has its own. */
 public final class WorkerVolume {
   /**
    * The folder of the cache that describes the images of each volume. It exists while a volume may.
