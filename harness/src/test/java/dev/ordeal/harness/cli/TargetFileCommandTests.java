@@ -7,6 +7,7 @@ import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.search.ScenarioFile;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.simulator.Architecture;
@@ -190,6 +191,20 @@ class TargetFileCommandTests {
     Files.writeString(start, "# changed", StandardOpenOption.APPEND);
     assertThat(Result.of(replay).out())
         .contains("NOT the same binaries as recorded: " + start + "\n");
+  }
+
+  @Test
+  void a_count_of_another_processor_cannot_show_a_fix() throws IOException {
+    Path target = Files.writeString(folder.resolve("store.yml"), STORE);
+    for (Architecture then : Architecture.values()) {
+      Path scenario =
+          Files.writeString(
+              folder.resolve("a.scenario"),
+              "target %s\nnodes 1\nwrite n1\n# When saved, 9 of 9 runs around it failed%s.\n"
+                  .formatted(target, then == Architecture.ARM64 ? " on arm64" : ""));
+      assertThat(ScenarioFile.read(scenario, Registry.load()).saved().isPresent())
+          .isEqualTo(then == Architecture.current().orElseThrow());
+    }
   }
 
   @Test

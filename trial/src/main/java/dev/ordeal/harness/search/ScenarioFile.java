@@ -1,7 +1,9 @@
 package dev.ordeal.harness.search;
 
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.jvm.LaunchCheck;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.scenario.Scenario;
@@ -9,10 +11,12 @@ import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.target.PartitionedTarget;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.simulator.Architecture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -32,7 +36,7 @@ import java.util.stream.Stream;
 public record ScenarioFile(Path path, String text, Scenario scenario) {
   private static final Pattern SAVED =
       Pattern.compile(
-          "(?m)^# When saved, (\\d{1,6}) of ([1-9]\\d{0,5}) runs around it failed\\.\\R?");
+          "(?m)^# When saved, (\\d{1,6}) of ([1-9]\\d{0,5}) runs around it failed(?: on (\\w+))?\\.\\R?");
 
   /** A layout is drawn too, although it is not among a target's variations. */
   private static final List<String> LAYOUT =
@@ -70,12 +74,25 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
     }
   }
 
+  /** Ignores a count from other binaries, which may have failed where these never did. */
   public Optional<Recheck.Count> saved() {
     Matcher line = SAVED.matcher(text);
-    return line.find()
+    return line.find() && (Optional.ofNullable(line.group(3)).equals(processor()) || !hasBinaries())
         ? Optional.of(
             new Recheck.Count(Integer.parseInt(line.group(1)), Integer.parseInt(line.group(2))))
         : Optional.empty();
+  }
+
+  private boolean hasBinaries() {
+    Target target = scenario.plan().target();
+    return SimEnvironment.runsJavaPrograms(target) && LaunchCheck.isOfLinuxPrograms(target);
+  }
+
+  /** A count names its processor, unless that is amd64. */
+  private static Optional<String> processor() {
+    return WorkerHost.architecture()
+        .filter(own -> own != Architecture.AMD64)
+        .map(Architecture::dockerName);
   }
 
   /** Writes how many runs failed into a file, and their failure unless it expects one. */
@@ -94,7 +111,9 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
     }
     Path draft = file.resolveSibling("." + file.getFileName() + ".draft");
     Files.writeString(
-        draft, rest + "\n# When saved, " + runs.count().words() + " runs around it failed.\n");
+        draft,
+        "%s\n# When saved, %s runs around it failed%s.\n"
+            .formatted(rest, runs.count().words(), processor().map(" on "::concat).orElse("")));
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
