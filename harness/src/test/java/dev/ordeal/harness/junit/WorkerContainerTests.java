@@ -113,6 +113,8 @@ class WorkerContainerTests {
     String inside = project().ordeal(plantedTrial());
     assertThat(inside).containsOnlyOnce(NOTICE).contains("Lost write").endsWith("exit 1");
     assertThat(elsewhere.resolve("ordeal/images")).doesNotExist();
+    assertThat(project().ordeal("explain", inside.replaceFirst("(?s).*\nin (\\S+).*", "$1")))
+        .endsWith("exit 0");
 
     variables.put(
         SimulatorJvm.VARIABLE, SimulatorJvm.find().java().getParent().getParent().toString());

@@ -9,6 +9,7 @@ import dev.ordeal.simulator.race.Switch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Another JVM, which simulates Java programs for this one; {@link WorkerMain} runs there. It starts
@@ -38,8 +39,9 @@ final class SimulatorWorker implements AutoCloseable {
       throws TrialException {
     boolean usable = false;
     try {
-      if (request instanceof WorkerChannel.Run run
-          && process.cannotWrite(Path.of(run.directory()))) {
+      Optional<Path> written = writtenBy(request);
+      written.ifPresent(SharedFiles::willStoreIn);
+      if (written.isPresent() && process.cannotWrite(written.get())) {
         replace();
       }
       process.channel().send(request);
@@ -65,6 +67,16 @@ final class SimulatorWorker implements AutoCloseable {
         close();
       }
     }
+  }
+
+  /** Returns the existing folder below which a request leaves logs. */
+  private static Optional<Path> writtenBy(Message request) {
+    if (request instanceof WorkerChannel.Search search) {
+      return Optional.ofNullable(Path.of(search.trial().inspection().folder()).getParent());
+    }
+    return request instanceof WorkerChannel.Run run
+        ? Optional.of(Path.of(run.directory()))
+        : Optional.empty();
   }
 
   private boolean tell(Message message, TrialListener listener) {

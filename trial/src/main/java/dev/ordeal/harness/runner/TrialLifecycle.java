@@ -283,7 +283,7 @@ public final class TrialLifecycle {
           "Java programs can be simulated with given operations and faults only by "
               + Shell.ordeal("replay"));
     }
-    List.of(plan.store(), run.path()).forEach(SharedFiles::willStoreIn);
+    SharedFiles.willStoreIn(plan.store());
     WorkerChannel.Run request = new WorkerChannel.Run(text.get().get(), run.path().toString());
     WorkerChannel.Ran ran = worker.call(request, WorkerChannel.Ran.class, listener);
     ran.secrets().forEach(Secrets::add);
