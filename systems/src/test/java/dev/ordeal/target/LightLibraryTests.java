@@ -7,6 +7,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Target;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +18,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -110,6 +112,12 @@ class LightLibraryTests {
     assertThat(store).isEmptyDirectory();
   }
 
+  @Test
+  void a_run_that_is_not_stored_names_the_client_too() throws Exception {
+    assertThat(lightly("unstored", "zookeeper"))
+        .isEqualTo("target zookeeper" + ADD + asBuilt("org.apache.zookeeper:zookeeper"));
+  }
+
   @ParameterizedTest
   @CsvSource({"docker", "engines", "compose"})
   void containers_name_testcontainers(String way) throws Exception {
@@ -179,6 +187,15 @@ class LightLibraryTests {
           }
           case "local" -> trial(name, store).on(Environments.local()).run();
           case "docker" -> trial(name, store).on(Environments.docker()).run();
+          case "unstored" -> {
+            try (TrialSimulator simulator = new TrialSimulator()) {
+              simulator.run(
+                  trial(name, store)
+                      .on(Environments.sim())
+                      .timeLimit(Duration.ofSeconds(1))
+                      .plan());
+            }
+          }
           case "engines" -> Environments.docker("tcp://127.0.0.1:1").leftovers();
           case "compose" -> Environments.compose(name);
           case "maven" -> ClassPath.maven(name).entries();

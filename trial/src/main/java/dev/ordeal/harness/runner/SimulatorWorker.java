@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.runner.WorkerChannel.Message;
+import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.race.Switch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ final class SimulatorWorker implements AutoCloseable {
   private static final int HUNG = 255;
 
   private final List<String> options;
+  private final String classPath = SimulatorJvm.classPath();
   private WorkerProcess process;
   private boolean usedUp;
 
@@ -121,6 +123,11 @@ final class SimulatorWorker implements AutoCloseable {
 
   boolean isStuckAfterSwitch() {
     return process.hasEndedWith(Switch.EXIT_STUCK);
+  }
+
+  /** Returns whether a library has been added to this JVM's class path since it was created. */
+  boolean lacksLibraries() {
+    return !classPath.equals(SimulatorJvm.classPath());
   }
 
   /** Returns whether it runs, and has memory for more trials. */

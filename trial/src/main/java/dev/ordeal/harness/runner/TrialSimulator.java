@@ -175,11 +175,7 @@ public final class TrialSimulator implements AutoCloseable {
   public SimulatedTrial run(Scripted trial, Class<? extends Reader> reader, Supplier<String> text)
       throws TrialException {
     TrialPlan plan = trial.plan();
-    // Shrinking may have taken away a setting or a step that an action needs.
-    Optional<String> refusal = PlanRefusals.ofActions(plan, trial.script());
-    if (refusal.isPresent()) {
-      throw new TrialException(TrialException.Kind.REFUSED, refusal.get());
-    }
+    refuseIfImpossible(trial);
     if (!SimEnvironment.needsOtherJvm(plan.environment(), plan.target())) {
       return SimulatedTrial.of(plan, trial.script().with(inspection));
     }
@@ -195,6 +191,7 @@ public final class TrialSimulator implements AutoCloseable {
       Scripted trial, Class<? extends Reader> reader, Supplier<String> text, long atNanos)
       throws TrialException {
     TrialPlan plan = trial.plan();
+    refuseIfImpossible(trial);
     if (!SimEnvironment.needsOtherJvm(plan.environment(), plan.target())) {
       return SimulatedState.of(plan, trial.script(), atNanos);
     }
@@ -244,6 +241,23 @@ public final class TrialSimulator implements AutoCloseable {
           .states();
     } catch (TrialException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Shrinking may have taken away a setting or a step that an action needs. Asking the target also
+   * fetches the library of its clients, which a simulation test does not have.
+   */
+  private static void refuseIfImpossible(Scripted trial) throws TrialException {
+    TrialPlan plan = trial.plan();
+    if (SelfDriven.of(plan).isPresent()) {
+      return;
+    }
+    Optional<String> refusal =
+        PlanRefusals.ofActions(plan, trial.script())
+            .or(() -> plan.target().refusal(trial.script().workload().name()));
+    if (refusal.isPresent()) {
+      throw new TrialException(TrialException.Kind.REFUSED, refusal.get());
     }
   }
 

@@ -17,6 +17,9 @@ final class WorkerPool implements AutoCloseable {
 
   /** Returns an idle worker, or a new one. */
   synchronized SimulatorWorker take() {
+    while (!idle.isEmpty() && idle.peek().lacksLibraries()) {
+      idle.pop().close();
+    }
     return idle.isEmpty() ? new SimulatorWorker(options) : idle.pop();
   }
 

@@ -13,6 +13,7 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.simulator.SimulatorJvm;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -153,5 +154,22 @@ class SimulatorWorkerTests {
       System.getProperties().compute(SimulatorJvm.PROPERTY, (name, now) -> before);
     }
     assertThat(err.toString(StandardCharsets.UTF_8)).contains("no room for the heap");
+  }
+
+  @Test
+  void a_worker_is_replaced_once_a_library_has_been_fetched() throws Exception {
+    TrialPlan plan = NoisyTarget.plan(store, Duration.ofSeconds(1));
+    Notes notes = new Notes();
+    String before = System.getProperty("java.class.path");
+
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      simulator.store(plan, notes);
+      System.setProperty("java.class.path", before + File.pathSeparator + store);
+      simulator.store(plan, notes);
+
+      assertThat(notes.workers).map(ProcessHandle::isAlive).containsExactly(false, true);
+    } finally {
+      System.setProperty("java.class.path", before);
+    }
   }
 }
