@@ -24,7 +24,7 @@ record NightSearch(
     long seeds,
     Optional<Duration> timeLimit,
     int stopAfter,
-    int threads) {
+    Optional<Integer> threads) {
   private static final List<String> WORDS =
       List.of(
           "target", "node", "workload", "nemesis", "plant", "known", "compose", "services", "date");
@@ -51,10 +51,7 @@ record NightSearch(
             .orElse(Long.MAX_VALUE),
         fields.optional("time-limit").map(Value::length),
         fields.optional("stop-after").map(NightSearch::count).orElse(Integer.MAX_VALUE),
-        fields
-            .optional("threads")
-            .map(NightSearch::count)
-            .orElse(Runtime.getRuntime().availableProcessors()));
+        fields.optional("threads").map(NightSearch::count));
   }
 
   private static void checkSetting(Value value) {

@@ -193,7 +193,11 @@ final class NightSearches {
         search.space,
         registry,
         new Explorer.Bounds(
-            seed + shard.number() - 1, entry.seeds(), time, entry.stopAfter(), entry.threads()),
+            seed + shard.number() - 1,
+            entry.seeds(),
+            time,
+            entry.stopAfter(),
+            entry.threads().orElseGet(() -> SimEnvironment.threads(search.space.target()))),
         SearchPlan.Ending.BUDGET,
         shard.number(),
         shard.count(),
