@@ -17,7 +17,7 @@ final class ExplorationOptions {
       names = "--target",
       paramLabel = "NAME",
       description =
-          "System under test: a name from `ordeal list targets`, or a target file (default: paxos; with --compose, the services' test commands).")
+          "System under test: a name from `ordeal list targets`, or a target file (default: paxos; with --compose, the services' tests or test commands).")
   private String target;
 
   @Option(

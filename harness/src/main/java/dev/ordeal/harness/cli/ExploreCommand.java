@@ -90,8 +90,8 @@ final class ExploreCommand implements Callable<Integer> {
       names = "--stop-after",
       paramLabel = "N",
       description =
-          "Stop after this many distinct failures (default: 1; for Java and Linux programs, a lost write"
-              + " and one of another kind).")
+          "Stop after this many distinct failures (default: 1; for Java and Linux programs, soon"
+              + " after a lost write).")
   private Integer stopAfter;
 
   @Option(
@@ -123,7 +123,8 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--threads",
       paramLabel = "N",
-      description = "Number of concurrent trials (default: one per core).")
+      description =
+          "Number of concurrent trials (default: one per core, or fewer in a worker's container).")
   private Integer threads;
 
   @Mixin private CoverageOption coverage;

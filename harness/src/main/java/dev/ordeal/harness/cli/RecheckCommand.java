@@ -67,7 +67,8 @@ final class RecheckCommand implements Callable<Integer> {
   @Option(
       names = "--threads",
       paramLabel = "N",
-      description = "Number of concurrent runs (default: one per core).")
+      description =
+          "Number of concurrent runs (default: one per core, or fewer in a worker's container).")
   private Integer threads;
 
   @Option(

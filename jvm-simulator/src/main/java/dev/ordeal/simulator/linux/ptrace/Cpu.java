@@ -99,7 +99,7 @@ public sealed interface Cpu permits Amd64, Arm64 {
 
   // ---- /proc
 
-  /** Returns the text of {@code /proc/cpuinfo} for so many processors. */
+  /** Returns the text of {@code /proc/cpuinfo} for the given number of processors. */
   String info(int count) throws IOException;
 
   /** Returns whether processes have the file {@code smaps}. */

@@ -138,7 +138,7 @@ public final class Ptrace {
     request(request, thread, 0, address);
   }
 
-  /** Returns at most so many bytes of a set of registers. */
+  /** Reads a set of registers, up to the given size in bytes. */
   byte[] registerSet(int thread, int kind, int bytes) {
     return bytes(transfer(GETREGSET, thread, kind, bytes));
   }
