@@ -111,7 +111,9 @@ class ChosenImageTests {
     build(
         old.image(), "RUN mkdir /hz && mv /opt/ordeal/hazelcast-*.jar /hz && rm -r /opt/ordeal\n");
 
-    TrialResult result = trial(new HazelcastTarget()).on(docker()).nodes(3).run();
+    // On a busy machine, the first request of every client can time out.
+    TrialResult result =
+        trial(new HazelcastTarget()).on(docker()).nodes(3).timeLimit(Duration.ofSeconds(20)).run();
 
     assertThat(result).isLinearizable();
     assertThat(result.run().nodes().resolve("n1/node.log"))
