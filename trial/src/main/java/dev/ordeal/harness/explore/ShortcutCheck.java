@@ -71,7 +71,7 @@ record ShortcutCheck(
 
   /** Returns the simulator for trials, which keeps classes as long as the search does. */
   TrialSimulator quick() {
-    return shortcuts.newClassesSince().isEmpty() ? simulator.keepingClasses() : simulator;
+    return shortcuts.applyTo(simulator);
   }
 
   /** Runs a plan with the shortcuts that the search still takes. */
@@ -181,7 +181,7 @@ record ShortcutCheck(
       throws TrialException {
     return sample.outcome().failure().isPresent()
         ? ofFailure(sample.trial(), sample.outcome(), setting, running)
-        : ofPass(sample.trial(), sample.outcome(), setting, listener);
+        : ofPass(sample, setting, sample.hasUsed(Shortcut.KEPT_CLASSES), listener);
   }
 
   private boolean isSame(RunOutcome one, RunOutcome other) {
@@ -203,12 +203,19 @@ record ShortcutCheck(
     return outcome.run().map(run -> run.verdict().status());
   }
 
-  /** The world's shortcuts change the timing, so only the verdicts can be compared. */
+  /**
+   * The world's shortcuts change the timing, so only the verdicts can be compared.
+   *
+   * @param keepsClasses only if this sample has had the same trace with new classes
+   */
   private Optional<RunOutcome> ofPass(
-      Strategy.Choice trial, RunOutcome seen, Setting setting, SearchListener listener)
+      Sample sample, Setting setting, boolean keepsClasses, SearchListener listener)
       throws TrialException {
+    Strategy.Choice trial = sample.trial();
+    RunOutcome seen = sample.outcome();
     RunOutcome exact =
-        RunOutcome.unconfirmed(setting.without(seen.plan()), trial.runner().apply(simulator));
+        RunOutcome.unconfirmed(
+            setting.without(seen.plan()), trial.runner().apply(keepsClasses ? quick() : simulator));
     if (status(exact).equals(status(seen))) {
       return Optional.empty();
     }
@@ -220,7 +227,9 @@ record ShortcutCheck(
           listener);
       return Optional.empty();
     }
-    return Optional.of(exact);
+    return keepsClasses
+        ? ofPass(sample, setting, /* keepsClasses= */ false, listener)
+        : Optional.of(exact);
   }
 
   private Optional<RunOutcome> ofFailure(

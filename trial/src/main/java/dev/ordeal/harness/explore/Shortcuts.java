@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.jvm.ImageJava;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import java.util.ArrayList;
@@ -23,8 +24,11 @@ import java.util.function.BinaryOperator;
  * Thread-safe.
  */
 public final class Shortcuts {
-  /** A comparison costs several runs, so it waits until there are this many to choose from. */
-  private static final int CHOICE = 8;
+  /**
+   * A comparison can cost as much as eight runs, and a search that fails needs none. So the first
+   * waits for this many.
+   */
+  private static final int CHOICE = 32;
 
   private static final int COMPARE_EVERY = 200;
 
@@ -35,14 +39,9 @@ public final class Shortcuts {
   private static final Comparator<Sample> CHEAPEST =
       MOST_RELEVANT.thenComparingDouble(sample -> -price(sample));
 
-  /**
-   * A shortcut can change only the code that a run has reached. Walks of elections come last,
-   * because a repeat would load new classes at each of their many restarts.
-   */
+  /** A shortcut can change only the code that a run has reached. */
   private final Comparator<Sample> mostTelling =
-      MOST_RELEVANT
-          .thenComparing(sample -> sample.trial().path().kind() != SeedPath.Kind.ELECTIONS)
-          .thenComparingDouble(sample -> uncomparedMessages(sample) / price(sample));
+      MOST_RELEVANT.thenComparingDouble(sample -> uncomparedMessages(sample) / price(sample));
 
   private final BitSet comparedMessages = new BitSet();
   private final List<String> notes = new ArrayList<>();
@@ -101,6 +100,11 @@ public final class Shortcuts {
         keepsDisks ? space : space.withWorld(Map.of(ProgramWorld.KEPT_DISKS, false));
     rest = hostsJava ? rest : rest.withWorld(ImageJava.TUNED.setting());
     return hasWorldShortcuts ? rest : rest.withWorld(Map.of(WorldSettings.SHORTCUTS, false));
+  }
+
+  /** Returns a view of a simulator that keeps classes, unless that was turned off. */
+  public synchronized TrialSimulator applyTo(TrialSimulator simulator) {
+    return newClassesSince.isEmpty() ? simulator.keepingClasses() : simulator;
   }
 
   synchronized TrialPlan applyTo(TrialPlan plan) {

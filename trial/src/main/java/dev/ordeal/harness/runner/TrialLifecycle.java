@@ -142,7 +142,8 @@ public final class TrialLifecycle {
           log -> {
             log.begin(plan.command());
             return SimEnvironment.needsOtherJvm(plan.environment(), plan.target())
-                ? simulator.withWorker(worker -> judge(run, runCluster(run, worker, earlier)))
+                ? simulator.withWorker(
+                    worker -> runIn(worker, run, earlier, simulator.keepsClasses()))
                 : judge(run, runCluster(run));
           });
     } catch (IOException e) {
@@ -275,7 +276,24 @@ public final class TrialLifecycle {
     SecondRun run(List<Operation> operations) throws TrialException;
   }
 
-  private Seen runCluster(RunDirectory run, SimulatorWorker worker, Optional<Trace> earlier)
+  /** A run with kept classes counts only if it repeats an earlier trace, and fails. */
+  private TrialResult runIn(
+      SimulatorWorker worker, RunDirectory run, Optional<Trace> earlier, boolean mayKeepClasses)
+      throws TrialException, IOException {
+    if (mayKeepClasses && earlier.isPresent()) {
+      Seen kept = runCluster(run, worker, earlier, /* keepsClasses= */ true);
+      if (kept.trace().equals(earlier)) {
+        TrialResult result = judge(run, kept);
+        if (result.verdict().status() == Verdict.Status.INVALID) {
+          return result;
+        }
+      }
+    }
+    return judge(run, runCluster(run, worker, earlier, /* keepsClasses= */ false));
+  }
+
+  private Seen runCluster(
+      RunDirectory run, SimulatorWorker worker, Optional<Trace> earlier, boolean keepsClasses)
       throws TrialException {
     if (text.isEmpty()) {
       throw new TrialException(
@@ -284,7 +302,8 @@ public final class TrialLifecycle {
               + Shell.ordeal("replay"));
     }
     SharedFiles.willStoreIn(plan.store());
-    WorkerChannel.Run request = new WorkerChannel.Run(text.get().get(), run.path().toString());
+    WorkerChannel.Run request =
+        new WorkerChannel.Run(text.get().get(), run.path().toString(), keepsClasses);
     WorkerChannel.Ran ran = worker.call(request, WorkerChannel.Ran.class, listener);
     ran.secrets().forEach(Secrets::add);
     Repetition again =

@@ -138,6 +138,10 @@ public final class TrialSimulator implements AutoCloseable {
     return new TrialSimulator(workers, keepsClasses, whenRun, inspection, listener);
   }
 
+  boolean keepsClasses() {
+    return keepsClasses && !Debugging.isOn();
+  }
+
   /** A trial to run. */
   public record Scripted(TrialPlan plan, TrialScript script) {
     Scripted with(Inspection inspection) {
@@ -268,8 +272,7 @@ public final class TrialSimulator implements AutoCloseable {
       Path history = directory.path().resolve("history.jsonl");
       WorkerChannel.Searched answer =
           worker.call(
-              new WorkerChannel.Search(
-                  trial, history.toString(), keepsClasses && !Debugging.isOn()),
+              new WorkerChannel.Search(trial, history.toString(), keepsClasses()),
               WorkerChannel.Searched.class,
               ofSlowTrials);
       whenRun.accept(answer.used());
@@ -305,7 +308,8 @@ public final class TrialSimulator implements AutoCloseable {
 
   /**
    * Stores a trial that has run before. If it has the same trace now, it needs no further run to
-   * show that its seed repeats it.
+   * show that its seed repeats it. A view that {@link #keepingClasses keeps classes} tries those
+   * first, and loads new ones unless the trial fails again with that trace.
    */
   public TrialResult storeAgain(
       Scripted trial,

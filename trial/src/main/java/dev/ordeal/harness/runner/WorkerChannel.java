@@ -98,7 +98,7 @@ final class WorkerChannel {
   record Surveyed(List<ServiceState> states) implements Message {}
 
   /** Asks to run a trial, and to write its history and logs to the directory of its run. */
-  record Run(TrialText trial, String directory) implements Message {}
+  record Run(TrialText trial, String directory, boolean keepsClasses) implements Message {}
 
   record Ran(Course course, Trace trace, List<String> remarks, List<String> secrets)
       implements Message {}

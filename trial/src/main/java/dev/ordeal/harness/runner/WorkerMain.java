@@ -23,6 +23,7 @@ import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.linux.MachineAdvice;
+import dev.ordeal.simulator.process.DiskAction;
 import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -179,16 +180,14 @@ final class WorkerMain implements TrialListener {
 
   private TrialLifecycle.Seen store(WorkerChannel.Run request) throws Exception {
     RunDirectory run = RunDirectory.open(Path.of(request.directory()));
-    erase(run);
-    return JvmFallbacks.run(
+    return simulate(
+        request.keepsClasses(),
         () -> {
+          erase(run);
           TrialSimulator.Scripted trial = read(request.trial()).with(request.trial().inspection());
           return TrialLifecycle.scripted(trial.plan(), trial.script(), this).runUnjudged(run);
         },
-        () -> {
-          said("beginning again, since a Java program needs its image's JVM");
-          erase(run);
-        });
+        () -> said("beginning again, since a Java program needs its image's JVM"));
   }
 
   /** Removes what an abandoned attempt has written, in this worker or in one that was replaced. */
@@ -206,7 +205,8 @@ final class WorkerMain implements TrialListener {
         () -> {
           TrialSimulator.Scripted trial = read(search.trial()).with(search.trial().inspection());
           return Recording.of(trial.plan(), trial.script(), new SlowTrial());
-        });
+        },
+        () -> {});
   }
 
   /** Tells the progress of a search's trial only if it takes long. */
@@ -229,14 +229,16 @@ final class WorkerMain implements TrialListener {
         () -> {
           TrialSimulator.Scripted trial = read(look.trial());
           return SimulatedState.of(trial.plan(), trial.script(), look.atNanos());
-        });
+        },
+        () -> {});
   }
 
-  private static <T> T simulate(boolean keepsClasses, Keeping.Simulating<T, Exception> simulation)
+  private static <T> T simulate(
+      boolean keepsClasses, Keeping.Simulating<T, Exception> simulation, DiskAction beforeFallback)
       throws Exception {
     return JvmFallbacks.run(
         () -> keepsClasses ? Keeping.run(simulation, WorkerMain::sayWhyNotKept) : simulation.run(),
-        () -> {});
+        beforeFallback);
   }
 
   private static void sayWhyNotKept(String reason) {

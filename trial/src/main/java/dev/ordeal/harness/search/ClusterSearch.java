@@ -209,7 +209,8 @@ public final class ClusterSearch {
           done -> coverage.get().took(done.path(), Duration.ofNanos(System.nanoTime() - begun)));
     }
     recovery = RecoveryStrategy.trials(space).map(RecoveryTally::new);
-    Triage triage = new Triage(plan, space, list, simulator, progress, this::note, this::changed);
+    Triage triage =
+        new Triage(plan, space, list, simulator, shortcuts, progress, this::note, this::changed);
     Consumer<ExplorationProgress> tell =
         now -> {
           counts.update(now, triage.store());

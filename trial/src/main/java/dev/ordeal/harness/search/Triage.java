@@ -10,6 +10,7 @@ import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.plan.RealCheck;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -59,6 +60,7 @@ final class Triage implements SearchListener {
   private final FailureStore store;
   private final FailureList list;
   private final TrialSimulator simulator;
+  private final Shortcuts shortcuts;
   private final SearchProgress progress;
   private final Consumer<String> notes;
   private final Runnable changed;
@@ -74,6 +76,7 @@ final class Triage implements SearchListener {
       ExplorationSpace space,
       FailureList list,
       TrialSimulator simulator,
+      Shortcuts shortcuts,
       SearchProgress progress,
       Consumer<String> notes,
       Runnable changed) {
@@ -82,6 +85,7 @@ final class Triage implements SearchListener {
     this.space = space;
     this.list = list;
     this.simulator = simulator;
+    this.shortcuts = shortcuts;
     this.progress = progress;
     this.changed = changed;
     store = new FailureStore(space, plan.store(), Shrinker.Limits.RUNS, plan.commands().trial());
@@ -108,7 +112,8 @@ final class Triage implements SearchListener {
         store.store(
             path,
             failed,
-            simulator,
+            // The failure has already been repeated with new classes.
+            shortcuts.applyTo(simulator),
             directory -> {
               forget(path);
               unsettled.put(path, directory.resolve(FailureStore.SCENARIO));

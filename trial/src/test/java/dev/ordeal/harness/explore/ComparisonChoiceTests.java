@@ -12,6 +12,7 @@ import dev.ordeal.history.History;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,15 @@ class ComparisonChoiceTests {
   }
 
   @Test
+  void the_first_comparison_is_due_after_32_runs() {
+    IntStream.range(0, 31).forEach(any -> add(100, 10_000));
+    assertThat(shortcuts.due()).isEmpty();
+
+    add(100, 10_000);
+    assertThat(shortcuts.due()).isPresent();
+  }
+
+  @Test
   void a_run_that_used_no_shortcut_is_not_compared() {
     add(100, 10_000, Set.of());
 
@@ -94,16 +104,6 @@ class ComparisonChoiceTests {
 
     assertThat(shortcuts.cheapest().orElseThrow().trial().path()).hasToString(compared);
     assertThat(shortcuts.hasUnchecked()).isFalse();
-  }
-
-  @Test
-  void a_walk_of_elections_is_compared_only_if_no_other_run_is_left() {
-    addValid("w1", Shortcut.KEPT_CLASSES);
-    addValid("e1", Shortcut.KEPT_CLASSES);
-    assertThat(shortcuts.last().orElseThrow().trial().path()).hasToString("w1");
-
-    addValid("e2", Shortcut.KEPT_CLASSES);
-    assertThat(shortcuts.last().orElseThrow().trial().path()).hasToString("e2");
   }
 
   private void addValid(String seed, Shortcut... used) {

@@ -2,9 +2,13 @@ package dev.ordeal.harness.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Shortcut;
+import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
@@ -178,6 +182,18 @@ class ShortcutSearchTests {
     assertThat(used.get(0)).contains(Shortcut.KEPT_CLASSES).doesNotContain(Shortcut.WORLD);
     assertThat(used.get(1)).containsExactly(Shortcut.WORLD);
     assertThat(used.get(2)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kept, true, INVALID", "kept, false, VALID", "new, true, INVALID"})
+  void a_trial_is_stored_with_kept_classes_only_if_it_fails_again_with_its_trace(
+      String losesWith, boolean isSameTrace, Verdict.Status verdict) throws Exception {
+    TrialPlan plan = plan(losesWith).change().store(store).plan();
+    Trace earlier = isSameTrace ? SIMULATOR.run(plan).trace() : new Trace("0".repeat(16), 1);
+
+    TrialResult stored = SIMULATOR.keepingClasses().storeAgain(plan, TrialListener.NONE, earlier);
+
+    assertThat(stored.verdict().status()).isEqualTo(verdict);
   }
 
   @ParameterizedTest
