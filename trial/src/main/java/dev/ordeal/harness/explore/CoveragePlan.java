@@ -5,6 +5,7 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.LaunchCheck;
 import dev.ordeal.harness.environment.jvm.Races;
+import dev.ordeal.harness.explore.Turns.Turn;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.Failure;
@@ -14,9 +15,8 @@ import dev.ordeal.harness.walk.WalkText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,28 +34,6 @@ import java.util.stream.Stream;
 public final class CoveragePlan {
   /** The number of candidate walks. The plan also draws a quarter as many timed trials. */
   private static final int WAITING = 128;
-
-  /**
-   * The sorts of trial. They take turns in proportion to their weights, so rare ones begin late.
-   */
-  private enum Turn {
-    /** A small walk with the usual operations, which goes deep into a few faults. */
-    USUAL(9),
-    ELECTIONS(12),
-    /** The trial with the most untried items, as a sweep. */
-    UNTRIED(7),
-    /** A cheap sweep, which shows recovery bugs that replicas would hide. */
-    SINGLE_NODE(5),
-    ANY_WALK(2),
-    SWITCHES(2),
-    TIMED(1);
-
-    final int weight;
-
-    Turn(int weight) {
-      this.weight = weight;
-    }
-  }
 
   /**
    * How far a search is.
@@ -89,15 +67,11 @@ public final class CoveragePlan {
   private final EventPlan events;
   private final RepeatedFailures failures = new RepeatedFailures();
   private final WalkLengths lengths = new WalkLengths();
+  private final Turns turns = new Turns();
+  private final Map<SeedPath, Turn> running = new HashMap<>();
   private Predicate<PlanItem> isOwn = item -> true;
   private boolean hasSingleNode = true;
   private boolean hasRunSingleNode;
-
-  /**
-   * The turns so far. One extra usual walk comes first, because a slow system may get no second
-   * trial, and a walk of elections aims at no events.
-   */
-  private final Map<Turn, Integer> turns = new EnumMap<>(Map.of(Turn.USUAL, -1));
 
   CoveragePlan(ExplorationSpace space, Function<SeedPath.Kind, SeedPath> seeds) {
     this.space = space;
@@ -154,11 +128,7 @@ public final class CoveragePlan {
 
   synchronized SeedPath next(Explorer.Bounds bounds) {
     refill();
-    Turn turn =
-        Collections.min(
-            List.of(Turn.values()),
-            Comparator.comparingDouble(each -> (turns.getOrDefault(each, 0) + 1.0) / each.weight));
-    turns.merge(turn, 1, Integer::sum);
+    Turn turn = turns.take();
     Optional<Candidate> found =
         bounds.seeds() == 1 ? Optional.of(waiting.get(0)) : choose(turn, bounds);
     if (found.isEmpty()) {
@@ -167,9 +137,15 @@ public final class CoveragePlan {
     Candidate chosen = found.get();
     waiting.removeIf(each -> each.path.equals(chosen.path));
     chosen.items.forEach(item -> given.merge(item, 1, Integer::sum));
-    if (!chosen.path.walks() || turn == Turn.ELECTIONS || bounds.seeds() == 1) {
-      return chosen.path;
-    }
+    SeedPath path =
+        !chosen.path.walks() || turn == Turn.ELECTIONS || bounds.seeds() == 1
+            ? chosen.path
+            : aimed(chosen, turn, bounds);
+    running.put(path, turn);
+    return path;
+  }
+
+  private SeedPath aimed(Candidate chosen, Turn turn, Explorer.Bounds bounds) {
     SeedPath path =
         chosen.path.kind() == SeedPath.Kind.WALK && turn != Turn.SINGLE_NODE
             ? new SeedPath(chosen.path.seed(), List.of(), lengths.next(bounds, chosen.plan.nodes()))
@@ -305,6 +281,8 @@ public final class CoveragePlan {
 
   /** A trial without a verdict has tried nothing. */
   synchronized void learn(SeedPath path, SimulatedTrial run) {
+    Optional.ofNullable(running.remove(path))
+        .ifPresent(turn -> turns.ended(turn, run.trace().events()));
     TrialPlan plan = path.plan(space);
     List<WalkStep> steps =
         path.walks() ? Scenario.ofWalk(plan, run.course(), Optional.empty()).steps() : List.of();
