@@ -53,6 +53,9 @@ final class Rounds implements Walk.Steps {
   private final int minorities;
   private final int catchUps;
 
+  /** The last rounds of a walk of elections. */
+  private final List<List<Term>> textbook;
+
   /** The present round, while it has more steps to draw. */
   private Optional<LeaderRound> deposition = Optional.empty();
 
@@ -97,6 +100,7 @@ final class Rounds implements Walk.Steps {
         walk.text().kind() == WalkText.Kind.LONG
             ? Optional.of(new Halves(walk.text().ways(nodes.size()), draw.oneIn(2)))
             : Optional.empty();
+    this.textbook = isOfElections() ? Term.drawTextbook(draw) : List.of();
   }
 
   @Override
@@ -304,14 +308,11 @@ final class Rounds implements Walk.Steps {
     }
   }
 
-  /**
-   * The last rounds of a walk of elections are the textbook sequences, and the others are drawn.
-   */
   private void elect() {
     gather();
-    int drawnRounds = walk.text().roundsMax() - Term.TEXTBOOK.size();
+    int drawnRounds = walk.text().roundsMax() - textbook.size();
     if (rounds > drawnRounds) {
-      deposition = Optional.of(succession(Term.TEXTBOOK.get(rounds - drawnRounds - 1)));
+      deposition = Optional.of(succession(textbook.get(rounds - drawnRounds - 1)));
     } else if ((draw.has(Way.CUT) || draw.has(Way.PAUSE)) && draw.oneIn(4)) {
       deposition = Optional.of(Deposition.ofLeader(nodes, position, draw));
     } else {

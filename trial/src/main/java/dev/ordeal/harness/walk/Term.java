@@ -61,7 +61,13 @@ record Term(int uncommitted, Restart restart, Stage end) {
    * Sequences that random draws would seldom produce. Replaced entries come last, because a later
    * restart would repair a node that has wrongly applied them.
    */
-  static final List<List<Term>> TEXTBOOK = List.of(SECOND_CANDIDATE, LATE_VOTES, REPLACED_ENTRIES);
+  private static final List<List<Term>> TEXTBOOK =
+      List.of(SECOND_CANDIDATE, LATE_VOTES, REPLACED_ENTRIES);
+
+  /** Draws about half of the textbook sequences, in their order. */
+  static List<List<Term>> drawTextbook(StepDraw draw) {
+    return TEXTBOOK.stream().filter(any -> draw.oneIn(2)).toList();
+  }
 
   /** Draws three to five terms. */
   static List<Term> drawSequence(StepDraw draw) {

@@ -8,6 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,14 +98,21 @@ class RoundsTests {
         .hasSizeBetween(60, 240);
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void every_walk_of_elections_writes_to_a_candidate_whose_votes_came_late(long seed) {
-    assertThat(String.join(";", lines("walk:elections,partition,delay", seed, 0)))
-        .containsPattern(
+  @Test
+  void many_walks_of_elections_write_to_a_candidate_whose_votes_came_late() {
+    Pattern lateVotes =
+        Pattern.compile(
             "cut (?<behind>n.);write n2;wait 0.05s;cut n2;delay[^;]*;back \\k<behind>;wait 0.05s;"
                 + "await-election (?<candidate>n.) n.;wait 0.05s;cut \\k<candidate>;"
                 + ".*;back \\k<candidate>;wait 0.25s;send write \\k<candidate>;");
+
+    assertThat(
+            LongStream.range(0, 100)
+                .mapToObj(
+                    seed -> new RoundsTests().lines("walk:elections,partition,delay", seed, 0))
+                .map(lines -> String.join(";", lines)))
+        .filteredOn(lateVotes.asPredicate())
+        .hasSizeGreaterThan(30);
   }
 
   @Test
