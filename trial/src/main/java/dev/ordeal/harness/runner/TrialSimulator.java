@@ -249,8 +249,9 @@ public final class TrialSimulator implements AutoCloseable {
   }
 
   /**
-   * Shrinking may have taken away a setting or a step that an action needs. Asking the target also
-   * fetches the library of its clients, which a simulation test does not have.
+   * Refuses a trial from which shrinking has removed a setting or step that an action needs. {@link
+   * Target#refusal(String)} also downloads the client library, which a worker needs. A simulation
+   * test has neither actions nor such clients.
    */
   private static void refuseIfImpossible(Scripted trial) throws TrialException {
     TrialPlan plan = trial.plan();

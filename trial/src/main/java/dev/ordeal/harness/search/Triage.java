@@ -293,7 +293,7 @@ final class Triage implements SearchListener {
                 space.target());
         RunOutcome outcome =
             RunOutcome.unconfirmed(
-                fewer.plan(), RunOutcome.Runner.of(fewer, simulator.keepingClasses()));
+                fewer.plan(), RunOutcome.Runner.of(fewer, shortcuts.applyTo(simulator)));
         if (outcome.shows(failure) && needs.includes(signature(outcome).needs())) {
           return Optional.of(outcome);
         }
@@ -348,7 +348,7 @@ final class Triage implements SearchListener {
 
   private void examine(SeedPath path, Deadline deadline, boolean isOptional)
       throws TrialException, IOException, InterruptedException {
-    RunOutcome trial = RunOutcome.unconfirmed(store.plan(path), simulator.keepingClasses()::run);
+    RunOutcome trial = RunOutcome.unconfirmed(store.plan(path), shortcuts.applyTo(simulator)::run);
     for (Signature listed : settled()) {
       if (trial.failure().isPresent()
           && signature(trial).mayBe(listed)

@@ -24,7 +24,8 @@ import java.util.concurrent.locks.LockSupport;
  *
  * @param losesWith {@code kept} or {@code new} classes, {@code slow} or {@code exact} polling,
  *     {@code any} or {@code nothing}; with {@code endless}, a read with new classes does not end,
- *     and with {@code stuck} none does
+ *     and with {@code stuck} none does; {@code other-trace} is {@code any} with another trace on
+ *     kept classes
  */
 public record SensitiveTarget(String losesWith) implements Target {
   /** The state of the clients' process. */
@@ -65,6 +66,10 @@ public record SensitiveTarget(String losesWith) implements Target {
       case "stuck" -> computesEndlessly();
       case "slow" -> pollsSlowly();
       case "exact" -> !pollsSlowly();
+      case "other-trace" -> {
+        LockSupport.parkNanos(State.IS_KEPT ? 20_000_000 : 10_000_000);
+        yield true;
+      }
       default -> losesWith.equals("any");
     };
   }

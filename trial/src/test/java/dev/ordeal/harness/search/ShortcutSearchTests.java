@@ -58,6 +58,16 @@ class ShortcutSearchTests {
 
   private SearchRecord search(String losesWith, Duration limit, SearchPlan.Ending ending)
       throws Exception {
+    return search(losesWith, limit, ending, Optional.empty(), SIMULATOR);
+  }
+
+  private SearchRecord search(
+      String losesWith,
+      Duration limit,
+      SearchPlan.Ending ending,
+      Optional<Path> known,
+      TrialSimulator simulator)
+      throws Exception {
     ExplorationSpace space =
         ExplorationSpace.of(
                 new SensitiveTarget(losesWith),
@@ -70,12 +80,12 @@ class ShortcutSearchTests {
             "sensitive",
             space,
             Registry.load(),
-            new Explorer.Bounds(1, 2, limit, 1, 1),
+            new Explorer.Bounds(1, 2, limit, known.isPresent() ? 2 : 1, 1),
             ending,
             1,
             1,
             Optional.empty(),
-            Optional.empty(),
+            known,
             Set.of(),
             store,
             Commands.of(space, List.of()));
@@ -91,7 +101,7 @@ class ShortcutSearchTests {
             commands.add(command);
           }
         };
-    return ClusterSearch.run(plan, SIMULATOR, progress, () -> false).page().search();
+    return ClusterSearch.run(plan, simulator, progress, () -> false).page().search();
   }
 
   @ParameterizedTest
@@ -121,6 +131,24 @@ class ShortcutSearchTests {
     assertThat(search.notes()).filteredOn(each -> each.startsWith("Seed")).hasSize(notes);
     assertThat(commands).hasSize(1);
     assertThat(commands.get(0).contains("--set shortcuts=false")).isEqualTo(isSetOff);
+  }
+
+  @Test
+  @Tag("nightly")
+  void similar_failures_are_not_compared_on_kept_classes_once_those_are_turned_off()
+      throws Exception {
+    List<Set<Shortcut>> used = new CopyOnWriteArrayList<>();
+
+    SearchRecord search =
+        search(
+            "other-trace",
+            Duration.ofHours(1),
+            SearchPlan.Ending.TRIALS,
+            Optional.of(store.resolve("known")),
+            SIMULATOR.reporting(used::add));
+
+    assertThat(search.failures()).hasSize(1);
+    assertThat(used).isNotEmpty().noneMatch(run -> run.contains(Shortcut.KEPT_CLASSES));
   }
 
   @Test
