@@ -80,6 +80,10 @@ public final class Heavy implements SearchListener {
     System.err.printf("  so far %d rounds, %d with a restart%n", rounds, restarts);
   }
 
+  int rounds() {
+    return rounds;
+  }
+
   private void count(List<WalkStep> steps) {
     Set<String> out = new HashSet<>();
     Set<String> ended = new HashSet<>();

@@ -3,7 +3,6 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
-import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -12,12 +11,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Prints the figures of one search for {@code compare}. It also compiles against 5dab7b42. */
@@ -30,13 +27,13 @@ public final class Measure {
   private final FailureStore store;
   private final long seed;
 
-  private Measure(String name, String nemesis, long seed, Path runs) throws Exception {
+  private Measure(String name, long seed, Path runs) throws Exception {
     Registry registry = Registry.load();
     String[] words = name.split(":", 2);
     Target target = registry.target(words[0]);
     String workload = ExplorationSpace.usualWorkload(target, null);
     ExplorationSpace given =
-        ExplorationSpace.of(target, registry.workload(workload), registry.faults(), nemesis);
+        ExplorationSpace.of(target, registry.workload(workload), registry.faults(), "all");
     this.space = probed(words.length > 1 ? given.set("version", words[1]) : given);
     this.store = new FailureStore(space, runs, Integer.MAX_VALUE);
     this.seed = seed;
@@ -44,10 +41,8 @@ public final class Measure {
 
   /** Takes the measure, {@code TARGET[:VERSION]}, the first seed and a run store. */
   public static void main(String[] args) throws Exception {
-    String nemesis = args[0].equals("rounds") ? "walk,kill,partition" : "all";
-    Measure search = new Measure(args[1], nemesis, Long.parseLong(args[2]), Path.of(args[3]));
+    Measure search = new Measure(args[1], Long.parseLong(args[2]), Path.of(args[3]));
     switch (args[0]) {
-      case "rounds" -> search.rounds();
       case "loss" -> search.loss();
       default -> search.steps();
     }
@@ -70,32 +65,6 @@ public final class Measure {
     ExplorationSpace quick = given.set("onStall", "doubt");
     return (ExplorationSpace)
         profile.getClass().getMethod("applyTo", ExplorationSpace.class).invoke(profile, quick);
-  }
-
-  /** A walk may end early, so this counts the steps that bring nodes back: about one a round. */
-  private void rounds() throws Exception {
-    Iterator<SeedPath> walks =
-        LongStream.iterate(seed, each -> each + 1)
-            .mapToObj(SeedPath::ofWalk)
-            .filter(each -> store.plan(each).nodes() == 3)
-            .iterator();
-    rounds(walks.next());
-    double warm = seconds();
-    long rounds = 0;
-    while (seconds() < warm + LIMIT_SECONDS) {
-      rounds += rounds(walks.next());
-    }
-    print("rounds a minute", 60 * rounds / (seconds() - warm));
-    print("seconds until the first walk ends", warm);
-  }
-
-  private long rounds(SeedPath walk) throws Exception {
-    long rounds =
-        simulator.keepingClasses().run(store.plan(walk)).course().steps().stream()
-            .filter(step -> step.line().startsWith("back "))
-            .count();
-    seconds(); // A worker that is replaced counts with its last reading.
-    return rounds;
   }
 
   private void loss() throws Exception {

@@ -33,26 +33,9 @@ public final class Repeat {
 
   /** Exits with 1 if two traces differ. */
   public static void main(String[] args) throws Exception {
-    Registry registry = Registry.load();
-    Map<String, String> settings = new LinkedHashMap<>();
-    for (String setting : List.of(args).subList(5, args.length)) {
-      String[] parts = setting.split("=", 2);
-      settings.put(parts[0], parts[1]);
-    }
+    int nodes = Integer.parseInt(args[2]);
     ExplorationSpace space =
-        new SpaceOptions(
-                args[0],
-                Optional.empty(),
-                Optional.of(args[1]),
-                "all",
-                Optional.empty(),
-                Optional.ofNullable(settings.remove("compose")),
-                Optional.empty())
-            .space(registry, same -> same)
-            .withNodes(Integer.parseInt(args[2]));
-    for (Map.Entry<String, String> setting : settings.entrySet()) {
-      space = space.set(setting.getKey(), setting.getValue());
-    }
+        space(args[0], Optional.of(args[1]), nodes, List.of(args).subList(5, args.length));
     Optional<String> rounds = Optional.ofNullable(System.getProperty("rounds"));
     int walks = Integer.parseInt(args[4]);
     int different = 0;
@@ -86,6 +69,31 @@ public final class Repeat {
     }
     System.out.println(different + " of " + Math.min(walks, REPEATED) + " traces differ");
     System.exit(different == 0 ? 0 : 1);
+  }
+
+  static ExplorationSpace space(
+      String target, Optional<String> workload, int nodes, List<String> given) {
+    Registry registry = Registry.load();
+    Map<String, String> settings = new LinkedHashMap<>();
+    for (String setting : given) {
+      String[] parts = setting.split("=", 2);
+      settings.put(parts[0], parts[1]);
+    }
+    ExplorationSpace space =
+        new SpaceOptions(
+                target,
+                Optional.empty(),
+                workload,
+                "all",
+                Optional.empty(),
+                Optional.ofNullable(settings.remove("compose")),
+                Optional.empty())
+            .space(registry, same -> same)
+            .withNodes(nodes);
+    for (Map.Entry<String, String> setting : settings.entrySet()) {
+      space = space.set(setting.getKey(), setting.getValue());
+    }
+    return space;
   }
 
   private static void printMemory(int walks) throws IOException {
