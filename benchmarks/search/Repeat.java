@@ -83,7 +83,7 @@ public final class Repeat {
         new SpaceOptions(
                 target,
                 Optional.empty(),
-                workload,
+                workload.or(() -> Optional.ofNullable(settings.remove("workload"))),
                 "all",
                 Optional.empty(),
                 Optional.ofNullable(settings.remove("compose")),
