@@ -253,10 +253,11 @@ final class ExploreCommand implements Callable<Integer> {
     SearchRecord search = result.page().search();
     List<FailureStore.Kept> kept = List.copyOf(result.fresh().values());
     output.worst(kept);
-    output.working("writing the reports");
+    output.working("comparing each failure with runs that pass, for its report");
     for (FailureStore.Kept each : kept) {
       each.shrunk().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
     }
+    output.working("writing the reports");
     Optional<CoverageReport> lines =
         coverage.write(
             result.page().path().resolveSibling("coverage"),

@@ -83,7 +83,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     if (measuresCoverage) {
       extra.add("measuring coverage");
     }
-    extra.add("shrinking each failure");
+    extra.add("shrinking and explaining each failure");
     say(
         "trials run for up to %s; on top of that: %s"
             .formatted(Durations.text(plan.bounds().time()), String.join(", ", extra)));
