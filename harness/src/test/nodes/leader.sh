@@ -17,7 +17,7 @@ execute() {
   answer="\"type\":\"${type}_ok\""
   case $type in
     echo) field echo; [[ $wrong ]] && field=\"${field:1:14}\"; answer+=",\"echo\":$field" ;;
-    generate) sum=$((sum + 1)); [[ $wrong ]] && sum=$((RANDOM % 100)); answer+=",\"id\":$sum" ;;
+    generate) sum=$((sum + 1)); [[ $wrong ]] && sum=$((SRANDOM % 100)); answer+=",\"id\":$sum" ;;
     broadcast) field message; elements[$field]=1 ;;
     add) if field element; then elements[$field]=1; else field delta; sum=$((sum + field)); fi ;;
     read)

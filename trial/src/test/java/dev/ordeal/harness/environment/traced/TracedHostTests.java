@@ -31,12 +31,19 @@ class TracedHostTests {
 
   @Test
   void random_numbers_of_a_shell_depend_on_the_seed_only() throws Exception {
-    List<String> drawn = new ArrayList<>();
-    for (int i = 0; i < 2; i++) {
-      drawn.addAll(linesAtStart("echo $RANDOM; read"));
-    }
+    String program = "echo $SRANDOM; read";
 
-    assertThat(drawn).hasSize(2).containsOnly(drawn.get(0));
+    assertThat(linesAtStart(program, 1))
+        .isEqualTo(linesAtStart(program, 1))
+        .isNotEqualTo(linesAtStart(program, 2));
+  }
+
+  /** Stored scenarios may need these numbers to fail. */
+  @Test
+  void numbers_from_the_clock_and_process_id_are_the_same_with_every_seed() throws Exception {
+    String program = "echo $RANDOM; read";
+
+    assertThat(linesAtStart(program, 1)).hasSize(1).isEqualTo(linesAtStart(program, 2));
   }
 
   /** Scripts that start the right version of a language do so. */
@@ -67,9 +74,13 @@ class TracedHostTests {
 
   /** Returns what a program in bash has written when it first comes to rest. */
   private List<String> linesAtStart(String program) throws Exception {
+    return linesAtStart(program, 1);
+  }
+
+  private List<String> linesAtStart(String program, long seed) throws Exception {
     Files.createDirectories(directory.resolve(WorkDirectory.DATA));
     List<String> lines = new ArrayList<>();
-    try (TracedHost host = new TracedHost(new VirtualLoop(), 1)) {
+    try (TracedHost host = new TracedHost(new VirtualLoop(), seed)) {
       host.program("n0", List.of("bash", "-c", program), directory)
           .start(
               new NodeProgram.Listener() {
