@@ -49,6 +49,6 @@ searches:
     stop-after: 2
     threads: 1
   - {name: messages, node: ./node.py, workload: echo}
-  - {name: images, compose: compose.yml, services: "db1,db2"}
+  - {name: images, date: "2027-02-03", compose: compose.yml, services: "db1,db2"}
 compare: {nights: 14, at-least: 5, deviations: 5, share: 0.05, fail: true}
 regressions: {keep-nights: 5}
