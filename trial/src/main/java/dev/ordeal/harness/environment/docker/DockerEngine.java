@@ -212,13 +212,6 @@ final class DockerEngine {
     return ways;
   }
 
-  /** Returns whether the environment or Testcontainers' own properties ask for TLS. */
-  static boolean isConfiguredForTls() {
-    quieten();
-    return TestcontainersConfiguration.getInstance().getEnvVarOrProperty("docker.tls.verify", null)
-        != null;
-  }
-
   /**
    * Explains why no engine was found.
    *

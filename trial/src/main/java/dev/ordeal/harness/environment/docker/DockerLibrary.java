@@ -13,11 +13,6 @@ final class DockerLibrary {
           "org.testcontainers:testcontainers:2.0.5",
           "org.testcontainers.containers.ContainerState");
 
-  /** The part of Testcontainers that reads certificates; the runnable jar leaves it out. */
-  private static final Library TLS =
-      new Library(
-          TESTCONTAINERS.coordinates(), "org.testcontainers.shaded.org.bouncycastle.util.Arrays");
-
   private DockerLibrary() {}
 
   /** Returns one line that names the dependency to add; empty if it is there. */
@@ -26,13 +21,7 @@ final class DockerLibrary {
   }
 
   static void require() throws EnvironmentException {
-    require(missing());
-    if (DockerEngine.isConfiguredForTls()) {
-      require(TLS.missing("a container engine with TLS"));
-    }
-  }
-
-  private static void require(Optional<String> missing) throws EnvironmentException {
+    Optional<String> missing = missing();
     if (missing.isPresent()) {
       throw new EnvironmentException(missing.get());
     }
