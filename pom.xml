@@ -51,7 +51,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Whether tests tagged slow or nightly run, and the list of skipped tests; see the module testing -->
+    <!-- Whether slow tests run, whether with all rounds, and the list of skipped tests; see the module testing -->
     <ordeal.slow>false</ordeal.slow>
     <ordeal.nightly>false</ordeal.nightly>
     <ordeal.skipped>${maven.multiModuleProjectDirectory}/target/skipped/${maven.build.timestamp}.txt</ordeal.skipped>
@@ -582,15 +582,6 @@
             <formatAnnotations/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -626,7 +617,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone, and warnings as errors; a plain build must outlive the new warnings of a later JDK.
+      <!-- The format, Error Prone, and warnings as errors; a plain build must outlive the new warnings of a later JDK.
            It sees only what is compiled anew: mvn clean test-compile -Plint -->
       <id>lint</id>
       <build>
@@ -649,6 +640,19 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>de.thetaphi</groupId>

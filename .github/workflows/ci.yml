@@ -35,12 +35,7 @@ jobs:
       - name: Pull the image that tests start
         run: docker pull debian:bookworm-slim
       - name: Build and test
-        env:
-          # What a hosted runner may lack, and what only a night has time for.
-          ORDEAL_ALLOWED_SKIPS: >-
-            ROOT, NAMESPACES, SEVERAL_ENGINES, KNOSSOS, PROMETHEUS, RECORDED_HISTORIES,
-            CHROMIUM, SERVERS, PYTHON_MODULES
-        run: mvn -B -ntp verify -Plint,slow
+        run: sudo --preserve-env env "PATH=$PATH" .ci/run && sudo chown -R "$USER" .
       - name: A short trial of what was built
         env:
           SEED: ${{ github.run_id }}

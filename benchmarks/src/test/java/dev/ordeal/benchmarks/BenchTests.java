@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ordeal bench} as a real process, which runs real benchmarks in real JVMs of their own. */
-@Tag("slow")
+@Tag("search")
 @Tag("nightly")
 class BenchTests {
   private static final long PATIENCE_SECONDS = 120;

@@ -45,7 +45,7 @@ class MeasuringProgramsTests {
         System.getProperty("java.class.path"));
   }
 
-  @Tag("slow")
+  @Tag("search")
   @Tag("nightly")
   @ParameterizedTest
   @CsvSource({

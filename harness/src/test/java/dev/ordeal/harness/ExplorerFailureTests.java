@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An exploration whose threads die has not found that there is nothing to find. */
-@Tag("slow")
+@Tag("search")
 class ExplorerFailureTests {
 
   @ParameterizedTest

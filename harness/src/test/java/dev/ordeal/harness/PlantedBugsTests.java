@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Simulated trials find the planted bugs that no other test looks for. {@code ordeal explore
  * --plant all} looks for all of them.
  */
-@Tag("slow")
+@Tag("store")
 class PlantedBugsTests {
   /** Seeds after which a bug counts as missed. */
   private static final long BUDGET = 600;

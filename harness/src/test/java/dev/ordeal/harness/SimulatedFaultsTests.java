@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each family of faults by itself, and all together: the right node stands, and each was seen. */
-@Tag("slow")
+@Tag("store")
 class SimulatedFaultsTests {
   private static final int SEEDS = Integer.getInteger("ordeal.fault.seeds", 2);
   private static final int FIRST = Integer.getInteger("ordeal.fault.first", 1);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * Checks the invariants of the node in whole simulated trials. {@code -Dinvariants.seeds} sets the
  * number of seeds.
  */
-@Tag("slow")
+@Tag("store")
 class SimulatedInvariantsTests {
   private static final long SEEDS = Long.getLong("invariants.seeds", Rounds.of(1, 3));
 

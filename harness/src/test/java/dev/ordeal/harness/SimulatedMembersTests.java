@@ -16,6 +16,7 @@ import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class SimulatedMembersTests {
   }
 
   @Test
+  @Tag("store")
   void data_moves_away_from_a_node_that_leaves_and_back_when_it_joins() throws Exception {
     for (long seed = 1; seed <= Rounds.of(1, 2); seed++) {
       TrialResult result = run(new PaxosTarget(), "leave", Heal.ALL, seed);
@@ -59,6 +61,7 @@ class SimulatedMembersTests {
   }
 
   @Test
+  @Tag("store")
   void nodes_that_lost_their_data_get_it_back_one_after_another() throws Exception {
     for (long seed = 1; seed <= 2; seed++) {
       TrialResult result = run(new PaxosTarget(), "wipe", Heal.ALL, seed);
@@ -101,6 +104,7 @@ class SimulatedMembersTests {
   }
 
   @Test
+  @Tag("store")
   void clients_get_right_answers_while_nodes_leave_amid_other_faults() throws Exception {
     for (long seed = 1; seed <= Rounds.of(1, 4); seed++) {
       TrialResult result = run(new PaxosTarget(), "leave,kill,partition,pause", Heal.ALL, seed);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks invariants against traces alone, of simulated clusters whose nodes were killed. */
-@Tag("slow")
+@Tag("store")
 class SimulatedTracesTests {
   private static final long SEEDS = Long.getLong("trace.seeds", Rounds.of(2, 6));
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole trials, from plan to report, in the simulated world. */
-@Tag("slow")
+@Tag("store")
 class SimulatedTrialTests {
   /** Seeds after which a broken node that was not found counts as missed. */
   private static final int SEEDS = 20;

@@ -9,21 +9,22 @@ import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import dev.ordeal.testing.SkipLog;
 import dev.ordeal.testing.SkipRules;
-import java.util.ArrayList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.testkit.engine.EngineTestKit;
-import org.junit.platform.testkit.engine.Event;
 import org.junit.platform.testkit.engine.Events;
 
 class SkipRulesTests {
@@ -51,40 +52,21 @@ class SkipRulesTests {
           "dynamic", () -> Needs.that(Prerequisite.LANGUAGES, false, "no Ruby"));
     }
 
-    @Tag("slow")
+    @Tag("commands")
     @Test
     void slow() {}
   }
 
-  static class Lengthy {
+  static class WithoutArea {
     @RegisterExtension static final SkipRules RULES = new SkipRules("");
 
     @Tag("nightly")
     @Test
     void nightly() {}
-  }
 
-  @Tag("nightly")
-  static class OfEveryKind {
-    @RegisterExtension static final SkipRules RULES = new SkipRules("");
-
+    @Tag("dokcer")
     @Test
-    void plain() {}
-
-    @ParameterizedTest(name = "case {0}")
-    @ValueSource(ints = {1, 2, 3})
-    void cases(int number) {}
-
-    @TestFactory
-    DynamicTest factory() {
-      return DynamicTest.dynamicTest("dynamic", () -> {});
-    }
-
-    @Nested
-    class Inner {
-      @Test
-      void nested() {}
-    }
+    void misspelled() {}
   }
 
   static class LackingFromTheStart {
@@ -127,36 +109,41 @@ class SkipRulesTests {
   }
 
   @Test
-  void nightly_tests_need_their_switch_even_if_a_pattern_names_them() {
-    assertThat(
-            run(Lengthy.class, Map.of("ordeal.nightly", "false", "test", "L*")).skipped().count())
-        .isOne();
-    assertThat(run(Lengthy.class, Map.of("ordeal.nightly", "true")).skipped().count()).isZero();
+  void a_tagged_test_without_an_area_fails() {
+    assertThat(run(WithoutArea.class, Map.of("ordeal.slow", "false")).failed().count())
+        .isEqualTo(2);
   }
 
+  /** Maven runs only the classes whose names end in Tests. */
   @Test
-  void each_nightly_test_is_in_one_share_and_cases_are_spread() {
-    List<String> all = new ArrayList<>();
-    for (String share : List.of("1/3", "2/3", "3/3")) {
-      List<String> ran =
-          run(OfEveryKind.class, Map.of("ordeal.nightly", "false", "ordeal.share", share))
-              .succeeded()
-              .map(Event::getTestDescriptor)
-              .filter(TestDescriptor::isTest)
-              .map(TestDescriptor::getDisplayName)
-              .toList();
-      assertThat(ran).filteredOn(name -> name.startsWith("case")).hasSize(1);
-      all.addAll(ran);
+  void every_other_class_with_tests_is_run_by_one_that_names_it() throws IOException {
+    Map<Path, String> sources = new TreeMap<>();
+    for (MatchResult module :
+        Pattern.compile("<module>(.*)</module>")
+            .matcher(Files.readString(Path.of("../pom.xml")))
+            .results()
+            .toList()) {
+      Path folder = Path.of("..", module.group(1), "src/test/java");
+      try (Stream<Path> files = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          sources.put(file, Files.readString(file));
+        }
+      }
     }
+    Pattern test = Pattern.compile("\\n *@(\\w*Test|TestFactory)\\b");
 
-    assertThat(all)
-        .containsExactlyInAnyOrder("plain()", "case 1", "case 2", "case 3", "dynamic", "nested()");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"0/3", "4/3", "3"})
-  void a_share_that_does_not_exist_fails(String share) {
-    assertThat(run(OfEveryKind.class, Map.of("ordeal.share", share)).failed().count()).isOne();
+    assertThat(sources.keySet())
+        .filteredOn(
+            file ->
+                !file.toString().endsWith("Tests.java") && test.matcher(sources.get(file)).find())
+        .isNotEmpty()
+        .filteredOn(
+            file -> {
+              String name = file.getFileName().toString().replace(".java", "");
+              return sources.values().stream().filter(text -> text.contains(name)).count() < 2;
+            })
+        .as("classes that belong to no level; end their names in Tests")
+        .isEmpty();
   }
 
   @Test

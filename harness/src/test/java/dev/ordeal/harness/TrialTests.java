@@ -50,7 +50,7 @@ class TrialTests {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "local nodes need Linux's loopback block")
-  @Tag("slow")
+  @Tag("processes")
   void five_real_nodes_under_every_fault_stay_linearizable() throws Exception {
     // The kill comes last, since a restart on a busy machine can take the rest of the time.
     String faults = "partition@1s+1s,pause@3s+1s,kill@5s+1s";
@@ -96,7 +96,7 @@ class TrialTests {
   /** The history does not show it: the other two go on, and clients of n2 are merely refused. */
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "local nodes need Linux's loopback block")
-  @Tag("slow")
+  @Tag("processes")
   void a_node_that_somebody_else_killed_is_told_wherever_the_verdict_is() throws Exception {
     List<ProcessHandle> killed = new ArrayList<>();
     TrialListener killer =

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After a cut of 210 s, the next retry of TCP is 115 s away. No system is blamed for that. */
-@Tag("slow")
+@Tag("java")
 @Tag("nightly")
 class BackOffTests {
   @Test

@@ -35,7 +35,7 @@ class DiskConformanceTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("linux")
   void a_real_ext4_does_so_too(@TempDir Path folder) throws Exception {
     Needs.loopDevices();
 

@@ -3,11 +3,13 @@ package dev.ordeal.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Events of programs, and faults that land exactly at one. */
 class EventTests {
   @Test
+  @Tag("java")
   void a_listener_hears_of_all_events_outside_of_initialisers_and_changes_nothing()
       throws Exception {
     List<String> lines =

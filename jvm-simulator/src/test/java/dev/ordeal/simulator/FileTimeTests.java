@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Time stamps of files. Behind each action stands the second in which it happened. */
@@ -111,6 +112,7 @@ class FileTimeTests {
   }
 
   @Test
+  @Tag("java")
   void they_are_the_same_in_every_run() throws Exception {
     assertThat(SimulatorTester.run(Script.class, List.of("-Xint"), SCRIPT)).isEqualTo(seen);
   }

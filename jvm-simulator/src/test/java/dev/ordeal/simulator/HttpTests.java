@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The JDK's HTTP clients and its server. */
@@ -20,6 +21,7 @@ class HttpTests {
   }
 
   @Test
+  @Tag("java")
   void clients_work_in_virtual_time_whenever_the_garbage_collector_comes() throws Exception {
     List<String> script = new ArrayList<>(story(false));
     script.add("again");

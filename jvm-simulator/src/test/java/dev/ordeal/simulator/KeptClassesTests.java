@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -98,6 +99,7 @@ class KeptClassesTests {
   }
 
   @Test
+  @Tag("java")
   void each_process_initialises_kept_classes_as_the_jvm_does_new_ones() throws Exception {
     List<List<String>> parts = run("Statics");
 
@@ -161,6 +163,7 @@ class KeptClassesTests {
 
   @ParameterizedTest
   @ValueSource(strings = {"loader", "beside"})
+  @Tag("java")
   void generated_classes_are_new_to_each_process_while_the_others_are_kept(String way)
       throws Exception {
     List<List<String>> parts = run("Generates", way);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What passes of CPython's and Go's own tests on Linux passes in the simulation, or differs as the
  * manual says.
  */
-@Tag("slow")
+@Tag("linux")
 @Tag("nightly")
 class LanguageSuiteTests {
   private static final String RESULT = "RESULT ";

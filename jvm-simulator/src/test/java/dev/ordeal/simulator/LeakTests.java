@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Memory after a simulation, since a JVM runs many. */
@@ -77,6 +78,7 @@ class LeakTests {
   }
 
   @Test
+  @Tag("java")
   void a_simulation_leaves_nothing_in_memory() throws Exception {
     // The JVM may still know the last one.
     assertThat(Integer.parseInt(SimulatorTester.run(Repeated.class, List.of()).get(0)))
@@ -84,6 +86,7 @@ class LeakTests {
   }
 
   @Test
+  @Tag("java")
   void a_killed_program_leaves_its_classes_while_the_simulation_goes_on() throws Exception {
     String unloaded = SimulatorTester.run(Killed.class, List.of()).get(0);
 

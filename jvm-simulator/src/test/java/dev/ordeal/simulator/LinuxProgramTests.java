@@ -35,6 +35,7 @@ class LinuxProgramTests {
   }
 
   @Test
+  @Tag("linux")
   void runs_repeat_exactly_and_crashes_have_their_messages() throws Exception {
     List<String> once =
         List.of(
@@ -200,6 +201,7 @@ class LinuxProgramTests {
   }
 
   @Test
+  @Tag("linux")
   void a_program_that_spins_or_cannot_start_ends_the_simulation() throws Exception {
     List<String> lines =
         SimulatorTester.run(
@@ -232,20 +234,21 @@ class LinuxProgramTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("linux")
   @Tag("nightly")
   void a_long_start_is_not_slowed_down_like_a_busy_loop() throws Exception {
     assertThat(Script.run(exec("n1", "modules"), "wait 100")).contains("n1 ended with 0");
   }
 
   @Test
-  @Tag("slow")
+  @Tag("linux")
   @Tag("nightly")
   void loading_a_dump_is_not_slowed_down_like_a_busy_loop() throws Exception {
     assertThat(Script.run(exec("n1", "dump"), "wait 200")).contains("n1 ended with 0");
   }
 
   @Test
+  @Tag("linux")
   void a_polling_loop_rests_and_a_computation_does_not() throws Exception {
     assertThat(
             Script.run(
@@ -273,6 +276,7 @@ class LinuxProgramTests {
   }
 
   @Test
+  @Tag("linux")
   void it_runs_in_a_usual_container_and_says_where_it_cannot(@TempDir Path folder)
       throws Exception {
     assertThat(echoWithout(folder, Sys.PERSONALITY, Sys.PROCESS_VM_READV, Sys.PROCESS_VM_WRITEV))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ class MachineTests {
   @TempDir private Path directory;
 
   @Test
+  @Tag("java")
   void figures_and_hash_codes_are_the_same_in_each_simulation() throws Exception {
     List<String> lines =
         Script.run(
@@ -38,6 +40,7 @@ class MachineTests {
   }
 
   @Test
+  @Tag("java")
   void the_collector_and_earlier_simulations_leave_no_mark() throws Exception {
     List<String> lines =
         Script.run(
@@ -63,6 +66,7 @@ class MachineTests {
   }
 
   @Test
+  @Tag("java")
   void a_later_certificate_is_valid_unless_the_date_is_set() throws Exception {
     Path keys = directory.resolve("keys.p12");
     List<String> keytool =

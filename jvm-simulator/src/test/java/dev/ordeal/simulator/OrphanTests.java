@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A JVM that simulates does not outlive the one that started it. */
@@ -36,6 +37,7 @@ class OrphanTests {
   }
 
   @Test
+  @Tag("java")
   void it_ends_when_the_other_is_killed() throws Exception {
     SimulatorTester.jvm();
     Process starter =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.ClassReader;
 
@@ -25,6 +26,7 @@ class OwnAsmTests {
   }
 
   @Test
+  @Tag("java")
   void each_loads_its_own() throws Exception {
     Path asm =
         Path.of(ClassReader.class.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -154,6 +154,7 @@ class ProgramTests {
   }
 
   @Test
+  @Tag("java")
   void the_same_seed_gives_the_same_run_under_other_options_and_in_another_order()
       throws Exception {
     List<String> cases = List.of("random", "monitors", "pools", "timers");
@@ -173,7 +174,7 @@ class ProgramTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("java")
   void a_thread_that_works_without_end_in_the_jdk_ends_the_jvm_and_is_named() throws Exception {
     List<String> options = List.of("-Dordeal.longest-step=1");
     String[] script = {"start n1 Endless", "wait 1000"};
@@ -204,7 +205,7 @@ class ProgramTests {
 
   @ParameterizedTest
   @ValueSource(strings = {"locking", "waiting"})
-  @Tag("slow")
+  @Tag("java")
   void a_monitor_in_a_class_initialiser_that_blocks_the_jvm_ends_it_and_is_named(String how)
       throws Exception {
     List<String> options = List.of("-Dordeal.longest-step=2");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ class RefusalTests {
 
   @ParameterizedTest
   @ValueSource(strings = {"early", "late"})
+  @Tag("java")
   void a_thread_from_outside_that_wakes_a_simulated_one_is_named(String when) throws Exception {
     assertThat(SimulatorTester.run(Outsider.class, List.of(), directory.toString(), when))
         .containsExactly(

@@ -50,8 +50,7 @@ final class Script {
     if (List.of(lines).contains("again") || List.of(lines).contains("trace")) {
       return SimulatorTester.run(Script.class, List.of(), lines);
     }
-    return ScriptWorker.play(
-        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass(), lines);
+    return ScriptWorker.play(lines);
   }
 
   private Host host(String name) throws IOException {

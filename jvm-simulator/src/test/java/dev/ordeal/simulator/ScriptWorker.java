@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A JVM that plays the {@link Script}s of one test class, since its start costs more than most of
- * them. No class gets another's, so their order does not matter.
+ * A JVM that plays the {@link Script}s of all test classes, since its start costs more than most of
+ * them.
  */
 final class ScriptWorker {
   private static final String END = "-- the script has ended";
@@ -26,12 +26,10 @@ final class ScriptWorker {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> present.ifPresent(ScriptWorker::close)));
   }
 
-  private final Class<?> tests;
   private final Path folder = Files.createTempDirectory("ordeal-simulator-");
   private final Process process;
 
-  private ScriptWorker(Class<?> tests) throws IOException {
-    this.tests = tests;
+  private ScriptWorker() throws IOException {
     process =
         SimulatorTester.jvm()
             .start(
@@ -42,11 +40,11 @@ final class ScriptWorker {
   }
 
   /** Returns the lines that the script printed. */
-  static synchronized List<String> play(Class<?> tests, String... script) throws IOException {
-    if (present.filter(worker -> worker.tests == tests && worker.process.isAlive()).isEmpty()) {
+  static synchronized List<String> play(String... script) throws IOException {
+    if (present.filter(worker -> worker.process.isAlive()).isEmpty()) {
       present.ifPresent(ScriptWorker::close);
       present = Optional.empty();
-      present = Optional.of(new ScriptWorker(tests));
+      present = Optional.of(new ScriptWorker());
     }
     Process process = present.orElseThrow().process;
     DataOutputStream out = new DataOutputStream(process.getOutputStream());

@@ -3,11 +3,13 @@ package dev.ordeal.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts in one JVM share the JDK, but not what it remembers. */
 class SharedCacheTests {
   @Test
+  @Tag("java")
   void a_simulation_does_not_change_the_next_one() throws Exception {
     assertThat(
             Script.run("start n1 Settings", "wait 100", "again", "start n1 Settings", "wait 100"))
@@ -16,6 +18,7 @@ class SharedCacheTests {
   }
 
   @Test
+  @Tag("java")
   void a_program_sees_neither_the_jvm_nor_what_ran_before() throws Exception {
     List<String> lines =
         Script.run(
@@ -41,6 +44,7 @@ class SharedCacheTests {
   }
 
   @Test
+  @Tag("java")
   void hosts_share_neither_connections_nor_addresses() throws Exception {
     assertThat(
             Script.run(

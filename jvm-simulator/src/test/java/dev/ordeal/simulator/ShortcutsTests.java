@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shortcuts save work, and change only what they must. */
 class ShortcutsTests {
   @Test
+  @Tag("java")
   void only_idle_threads_are_slowed_and_only_if_that_is_asked_for() throws Exception {
     List<String> script = new ArrayList<>();
     for (String way :
@@ -29,6 +31,7 @@ class ShortcutsTests {
   }
 
   @Test
+  @Tag("java")
   void simulations_share_their_rsa_keys_but_those_of_one_simulation_differ() throws Exception {
     List<String> keys =
         Script.run(

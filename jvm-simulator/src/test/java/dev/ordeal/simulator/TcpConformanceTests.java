@@ -31,7 +31,7 @@ class TcpConformanceTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("linux")
   void linux_does_what_the_cases_expect() throws Exception {
     Needs.root();
     Needs.that(

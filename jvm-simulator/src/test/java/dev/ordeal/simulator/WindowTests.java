@@ -3,6 +3,7 @@ package dev.ordeal.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections with small windows and short reads. */
@@ -18,6 +19,7 @@ class WindowTests {
   }
 
   @Test
+  @Tag("java")
   void split_packets_make_reads_short() throws Exception {
     List<String> lines =
         Script.run(TAKE, SEND, "wait 9000", "again", "split n1", TAKE, SEND, "wait 9000");

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Changes histories of every model in ways that must not change the verdict. */
-@Tag("slow")
+@Tag("checkers")
 class EveryModelMetamorphicTests {
   private static final int ROUNDS = Rounds.of(24, 120);
   private static final Set<String> NUMERIC =

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks for every model that the verifier accepts proofs and nothing else. */
-@Tag("slow")
+@Tag("checkers")
 class EveryModelProofTests {
   @TempDir private Path directory;
   private int files;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares every engine with exhaustive search on random histories of every model. */
-@Tag("slow")
+@Tag("checkers")
 class EveryModelTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(60));
   private static final int SMALL = Rounds.of(200, 6_000);

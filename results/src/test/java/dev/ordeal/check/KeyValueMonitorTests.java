@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * Compares the monitor of key-value pairs with exhaustive search where texts are written
  * repeatedly.
  */
-@Tag("slow")
+@Tag("checkers")
 class KeyValueMonitorTests {
   private static final String MODEL = "kv";
   private static final int ROUNDS = Rounds.of(6_000, 30_000);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Checks that the checker gives up within its limits, says why, and never guesses. */
-@Tag("slow")
+@Tag("checkers")
 class LinearizabilityLimitTests {
   private static final int PAIRS = 20;
   private final Checker checker = new Linearizability(new CasRegister());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Changes histories in ways that must not change the verdict, or can only make it better. */
-@Tag("slow")
+@Tag("checkers")
 class LinearizabilityMetamorphicTests {
   private static final int ROUNDS = Rounds.of(100, 300);
   private static final int VALUES = 4;

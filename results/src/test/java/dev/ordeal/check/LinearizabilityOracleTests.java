@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the checker with exhaustive search on many small histories. */
-@Tag("slow")
+@Tag("checkers")
 class LinearizabilityOracleTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(30));
   private static final List<Reductions> VARIANTS =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Checks histories as large as those of a long trial, and prints the time. */
-@Tag("slow")
+@Tag("checkers")
 class LinearizabilityScaleTests {
   private static final int CLIENTS = 5;
   private static final int VALUES = 5;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the monitors with exhaustive search, and tests where they apply. */
-@Tag("slow")
+@Tag("checkers")
 class MonitorTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(60));
   private static final int ROUNDS = Rounds.of(1_000, 12_000);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Compares the register monitor with the search and with exhaustive search, and tests where it
  * applies.
  */
-@Tag("slow")
+@Tag("checkers")
 class RegisterMonitorTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(30));
 

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,7 @@ class WeakerConsistencyTests {
 
   @ParameterizedTest
   @ValueSource(strings = {"cas-register", "fifo-queue", "multi-register", "owned-mutex"})
+  @Tag("checkers")
   void a_sequentially_consistent_history_has_an_order_that_keeps_that_of_each_process(
       String model) {
     int invalid = 0;

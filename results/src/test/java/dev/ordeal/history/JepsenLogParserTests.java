@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class JepsenLogParserTests {
   @TempDir Path folder;
 
   @Test
+  @Tag("checkers")
   void comes_to_the_same() throws IOException {
     int complaints = 0;
     for (int seed = 0; seed < LOGS; seed++) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that reading a whole file and reading it event by event give the same events and notes, or
  * the same error, whatever is in the file.
  */
-@Tag("slow")
+@Tag("checkers")
 class ReadingTwiceTests {
   private static final int FILES = Rounds.of(500, 4_000);
 

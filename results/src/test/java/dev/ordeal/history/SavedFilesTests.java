@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file as people save it has the events of the clean file, or is refused with the cause. */
-@Tag("slow")
+@Tag("checkers")
 class SavedFilesTests {
   private static final String TABLE = "client,start,end,op,value\n";
   private static final String CLEAN = TABLE + "0,1,2,write,1\n1,3,4,read,1\n";

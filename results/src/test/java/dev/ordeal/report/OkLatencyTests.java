@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OkLatencyTests {
@@ -41,6 +42,7 @@ class OkLatencyTests {
 
   /** So many that some are in temporary files. */
   @Test
+  @Tag("checkers")
   void finds_the_rank_among_more_than_a_million_operations() {
     OperationColumns operations = new OperationColumns();
     SplittableRandom random = new SplittableRandom(1);

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ class LightLibraryTests {
     "redis, redis.clients:jedis",
     "zookeeper, org.apache.zookeeper:zookeeper"
   })
+  @Tag("systems")
   void a_target_names_its_client_before_anything_starts(String target, String client)
       throws Exception {
     assertThat(lightly("local", target)).isEqualTo("target " + target + ADD + asBuilt(client));

@@ -104,14 +104,14 @@ class ActionsTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("systems")
   void a_scenario_without_the_setting_that_its_steps_need_does_not_run() {
     assertThatThrownBy(() -> run("zookeeper", "replace n1"))
         .hasMessageContaining("set reconfig=true");
   }
 
   @Test
-  @Tag("slow")
+  @Tag("systems")
   @Tag("nightly")
   void a_node_joins_an_upgraded_cluster_in_the_new_version() throws Exception {
     SimulatedTrial run =
@@ -124,7 +124,7 @@ class ActionsTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("systems")
   @Tag("nightly")
   void jgroups_raft_refuses_an_upgrade_to_another_minor_version_of_jgroups() {
     Target target =
@@ -138,7 +138,7 @@ class ActionsTests {
 
   /** The new node is cut off while it starts, and until the last step is over. */
   @ParameterizedTest
-  @Tag("slow")
+  @Tag("systems")
   @Tag("nightly")
   @CsvSource({"zookeeper reconfig=true observe-first", "microraft timeout=2 catch-up"})
   void a_new_member_can_be_made_to_catch_up_before_it_votes(String setting) throws Exception {
@@ -151,7 +151,7 @@ class ActionsTests {
   }
 
   @ParameterizedTest
-  @Tag("slow")
+  @Tag("systems")
   @Tag("nightly")
   @CsvSource({"microraft timeout=2", "ratis", "sofa-jraft"})
   void two_removals_overlap_and_both_nodes_join_again(String target) throws Exception {
@@ -173,7 +173,7 @@ class ActionsTests {
 
   /** Without n2, the first members have a majority and the next ones have none. */
   @Test
-  @Tag("slow")
+  @Tag("systems")
   void a_removal_with_an_unknown_outcome_empties_no_disk_and_owes_no_answer() throws Exception {
     SimulatedTrial run =
         run("microraft timeout=2", "kill n2, write n1 n3, replace n3, write n1 n3");
@@ -188,7 +188,7 @@ class ActionsTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("systems")
   @Tag("nightly")
   void a_step_that_is_no_legal_use_does_nothing_and_leaves_no_verdict() throws Exception {
     SimulatedTrial run = run("microraft timeout=2", "remove n1, back n1, replace n2, write n2");
@@ -198,7 +198,7 @@ class ActionsTests {
   }
 
   @ParameterizedTest
-  @Tag("slow")
+  @Tag("systems")
   @Tag("nightly")
   @CsvSource(
       delimiter = '|',
@@ -222,7 +222,7 @@ class ActionsTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("systems")
   @Tag("nightly")
   void etcd_fails_if_a_member_loses_its_disk_without_having_been_removed(@TempDir Path folder)
       throws Exception {
@@ -233,7 +233,7 @@ class ActionsTests {
   }
 
   @ParameterizedTest
-  @Tag("slow")
+  @Tag("systems")
   @Tag("nightly")
   @CsvSource(
       delimiter = '|',

@@ -69,7 +69,7 @@ class ChosenImageTests {
         .hasMessageContaining("expected an image such as");
   }
 
-  @Tag("slow")
+  @Tag("docker")
   @Tag("nightly")
   @Test
   void an_image_without_a_shell_runs_and_a_new_one_of_the_same_name_replaces_it() throws Exception {
@@ -88,7 +88,7 @@ class ChosenImageTests {
     assertThatThrownBy(trial::run).hasMessageContaining("ELECTION_TIMEOUT");
   }
 
-  @Tag("slow")
+  @Tag("docker")
   @Tag("nightly")
   @Test
   void a_java_server_runs_from_the_jars_of_the_image() throws Exception {
@@ -103,7 +103,7 @@ class ChosenImageTests {
         .contains("version=3.9.3");
   }
 
-  @Tag("slow")
+  @Tag("docker")
   @Tag("nightly")
   @Test
   void hazelcast_gets_the_listener_that_the_image_lacks() throws Exception {
@@ -121,7 +121,7 @@ class ChosenImageTests {
         .contains("5.3.7");
   }
 
-  @Tag("slow")
+  @Tag("docker")
   @Tag("nightly")
   @Test
   void kafka_is_formatted_by_the_tool_of_the_image() throws Exception {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The clients of the built-in targets do more than read and write numbers. */
-@Tag("slow")
+@Tag("systems")
 @Tag("nightly")
 class DataOfTargetsTests {
   private static final TrialSimulator SIMULATOR = new TrialSimulator();

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ class DrawnWorkloadsTests {
     "microraft, register, watch",
     "kafka, set, kafka"
   })
+  @Tag("systems")
   void some_walks_have_another_workload_which_their_failures_may_need(
       String target, String usual, String other) {
     ExplorationSpace space = space(target);
@@ -65,6 +67,7 @@ class DrawnWorkloadsTests {
 
   @ParameterizedTest
   @CsvSource({"microraft", "ratis", "sofa-jraft", "jgroups-raft"})
+  @Tag("systems")
   void some_walks_of_a_raft_library_apply_slowly_and_some_write_large_values(String target) {
     ExplorationSpace space = space(target);
 
@@ -101,6 +104,7 @@ class DrawnWorkloadsTests {
     "zookeeper, persistent-watches, watch",
     "microraft, catch-up, action:members"
   })
+  @Tag("systems")
   void a_setting_of_an_action_is_drawn_only_with_it_and_only_if_it_is_not_given(
       String target, String setting, String use) {
     ExplorationSpace space = space(target);

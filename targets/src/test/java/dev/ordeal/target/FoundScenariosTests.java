@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The scenarios of the page on what Ordeal has found. A change of the simulator can spoil them. */
-@Tag("slow")
+@Tag("systems")
 @Tag("nightly")
 class FoundScenariosTests {
   static List<Path> files() throws IOException {

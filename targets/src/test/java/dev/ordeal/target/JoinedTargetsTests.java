@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Built-in clients on Compose files whose layout is not Ordeal's: the primary is the last node. */
-@Tag("slow")
+@Tag("docker")
 @Tag("nightly")
 class JoinedTargetsTests {
   /** The image of etcd has neither etcdctl nor curl. */

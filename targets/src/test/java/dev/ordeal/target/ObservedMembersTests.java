@@ -40,7 +40,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
  * the other nodes know. The evidence comes from leaders only. {@code ordeal.injections} says how
  * often.
  */
-@Tag("slow")
+@Tag("docker")
 @EnabledIf(value = "isLeaveChosen", disabledReason = "ordeal.faults does not name leave")
 class ObservedMembersTests {
   private static final int INJECTIONS = Integer.getInteger("ordeal.injections", 1);

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * restarted nodes join: if the simulator changes and a scenario no longer fails, another seed may
  * do.
  */
-@Tag("slow")
+@Tag("systems")
 class PublishedFindingsTests {
   @TempDir private Path directory;
 

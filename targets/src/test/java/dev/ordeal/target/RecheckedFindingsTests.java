@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Asks "is it fixed?" of ZooKeeper's published bugs, and prints the counts. */
-@Tag("slow")
+@Tag("search")
 @Tag("nightly")
 class RecheckedFindingsTests {
   @ParameterizedTest

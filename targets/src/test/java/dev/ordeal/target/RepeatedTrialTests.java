@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the same simulated trials twice: in another order, and in a JVM with another compiler, heap
  * and temporary folder. The property {@code ordeal.seeds} sets how many.
  */
-@Tag("slow")
+@Tag("systems")
 class RepeatedTrialTests {
   private static final long SEEDS = Long.getLong("ordeal.seeds", Rounds.of(2, 3));
   private static final String AS_SCENARIO = "ordeal.as-scenario";

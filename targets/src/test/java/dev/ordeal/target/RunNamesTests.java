@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A trial that joins a cluster neither sees nor changes what is there, even under the same key. */
-@Tag("slow")
+@Tag("docker")
 @Tag("nightly")
 class RunNamesTests {
   private static final List<String> NODES = List.of("n1");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs cheap rows of {@code ordeal bench search}. The nightly workflow runs all rows. */
-@Tag("slow")
+@Tag("search")
 class SearchBenchmarkTests {
   @TempDir private Path directory;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Raft libraries elect a leader while a node is out. */
-@Tag("slow")
+@Tag("systems")
 class SimulatedElectionTests {
   @BeforeAll
   static void requireJdk() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real nodes are matched with simulated ones by who leads, so a look must not be early or late. */
-@Tag("slow")
+@Tag("systems")
 @Tag("nightly")
 class SimulatedLeadersTests {
   @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The servers of Debian's packages run in the simulation. */
-@Tag("slow")
+@Tag("linux")
 class SimulatedLinuxServersTests {
   private static TrialSimulator simulator;
 

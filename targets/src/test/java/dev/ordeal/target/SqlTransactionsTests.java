@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("systems")
 @Tag("nightly")
 class SqlTransactionsTests {
   private static final String H2 = "com.h2database:h2:2.5.252";

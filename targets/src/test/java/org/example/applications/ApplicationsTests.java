@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Searches the {@link Applications} as {@code @SimulationTest} does, without a limit of time. */
-@Tag("slow")
+@Tag("junit")
 class ApplicationsTests {
   private static final int SEEDS_OF_A_FIX = Rounds.of(40, 100);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The example of a Java server from Maven Central in the docs. */
-@Tag("slow")
+@Tag("junit")
 @Tag("nightly")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the environment local needs Linux")
 class H2Tests {

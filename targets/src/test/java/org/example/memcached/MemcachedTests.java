@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** The example of a server from a Debian package in the docs. */
-@Tag("slow")
+@Tag("systems")
 class MemcachedTests {
   @BeforeAll
   static void needsAnEngine() {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The table of servers in the manual: each runs as published, is killed and serves again, and gives
  * the same trace twice. {@code -Dordeal.servers=Jetty,H2} chooses among those with a source file.
  */
-@Tag("slow")
+@Tag("junit")
 class ServersTests {
   private static final int MOST_LINES = 60;
   private static final int MOST_COLUMNS = 120;

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The message describes a simulated node that does not become ready, and blames nobody. */
-@Tag("slow")
+@Tag("processes")
 class NodeThatDoesNotStartTests {
   private static final int PORT = 7000;
 

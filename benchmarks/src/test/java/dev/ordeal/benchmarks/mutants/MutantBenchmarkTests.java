@@ -29,7 +29,7 @@ class MutantBenchmarkTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("search")
   @Tag("nightly")
   void counts_a_failure_that_the_published_jar_lacks() throws IOException {
     assertThat(search("microraft/commit-quorum-short", ""))
@@ -37,7 +37,7 @@ class MutantBenchmarkTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("search")
   @Tag("nightly")
   void does_not_count_a_failure_of_the_published_jar() throws IOException {
     assertThat(search("microraft/unmutated", "--set reads=local"))

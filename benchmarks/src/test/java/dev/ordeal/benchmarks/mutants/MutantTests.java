@@ -69,7 +69,7 @@ class MutantTests {
         .hasMessageStartingWith("sample does not load: java.lang.VerifyError");
   }
 
-  @Tag("slow")
+  @Tag("search")
   @ParameterizedTest
   @EnumSource
   void every_mutant_fits_its_published_jar(Library library) {

@@ -41,7 +41,7 @@ class ActionCommandTests {
     assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_ARGUMENTS);
   }
 
-  @Tag("slow")
+  @Tag("commands")
   @Tag("nightly")
   @ParameterizedTest
   @CsvSource(
@@ -66,7 +66,7 @@ class ActionCommandTests {
     assertThat(real.exitCode()).as(real.out() + real.err()).isEqualTo(1);
   }
 
-  @Tag("slow")
+  @Tag("commands")
   @Tag("nightly")
   @Test
   void a_search_whose_task_never_succeeds_is_not_green() throws IOException {

@@ -109,6 +109,7 @@ class ActionTests {
   }
 
   @Test
+  @Tag("commands")
   void a_trial_is_run_and_its_run_kept() throws Exception {
     assertThat(run("--on sim --time-limit 2s --seed 1 --name $(id)", "")).isEqualTo(254);
     assertThat(run("--on sim --time-limit 2s --seed 1 --name ci", "")).isZero();
@@ -118,6 +119,7 @@ class ActionTests {
   }
 
   @Test
+  @Tag("commands")
   void a_night_searches_and_writes_its_summary_once() throws Exception {
     Files.writeString(
         directory.resolve("n.yml"),
@@ -131,7 +133,7 @@ class ActionTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("commands")
   @Tag("nightly")
   void the_summary_of_a_stack_begins_with_its_table_and_its_pages_name_services() throws Exception {
     TestEngine.engine();

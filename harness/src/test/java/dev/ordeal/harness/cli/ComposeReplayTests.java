@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A project mounts itself, with a certificate, and its test command fails with what it sees. */
-@Tag("slow")
+@Tag("images")
 class ComposeReplayTests {
   @TempDir Path folder;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A service and its test command print and copy every secret that a Compose file gives them. */
-@Tag("slow")
+@Tag("images")
 class ComposeSecretsTests {
   private static final String SCRIPT =
       """

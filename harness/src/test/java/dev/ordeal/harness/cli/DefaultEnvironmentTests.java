@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses a fake engine, since the machine's own has the base image, or would ask a registry. */
-@Tag("slow")
+@Tag("docker")
 class DefaultEnvironmentTests {
   @TempDir private Path store;
   private HttpServer engine;

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A trial that is ended early, as a real process: nothing is lost and nothing stays behind. */
-@Tag("slow")
+@Tag("processes")
+@Tag("alone")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "local nodes and signals need Linux")
 class EndingEarlyTests {
   @TempDir private Path directory;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole experiments in the simulated world. */
-@Tag("slow")
+@Tag("commands")
 class ExperimentCommandTests {
   private static final String LEADER_LOSS =
       """

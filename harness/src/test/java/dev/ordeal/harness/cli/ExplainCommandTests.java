@@ -54,7 +54,7 @@ class ExplainCommandTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("search")
   @Tag("nightly")
   void shrinks_a_run_tries_each_line_and_tells_the_shrunk_story_first() throws Exception {
     String failing =
@@ -124,6 +124,7 @@ class ExplainCommandTests {
   /** The drawing comes from the history, and a simulated node logs when it starts and ends. */
   @ParameterizedTest
   @ValueSource(strings = {"restarts,pause,partition", "walk,kill,power,pause,partition"})
+  @Tag("search")
   void draws_a_node_as_down_just_when_it_has_no_process(String nemesis) throws Exception {
     for (int seed = 1; seed <= 3; seed++) {
       Result.of(

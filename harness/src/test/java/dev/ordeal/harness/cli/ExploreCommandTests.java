@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code explore} finds and keeps, {@code replay} shows the same again. */
-@Tag("slow")
+@Tag("search")
 class ExploreCommandTests {
   @TempDir private Path store;
 

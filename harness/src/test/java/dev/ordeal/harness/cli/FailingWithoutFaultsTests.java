@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A simulated Linux program that fails without any fault is not blamed. */
-@Tag("slow")
+@Tag("commands")
 class FailingWithoutFaultsTests {
   private static final String CLIENT =
       """

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Slow, since it starts real nodes and a JVM that simulates. */
-@Tag("slow")
+@Tag("commands")
 class FollowUpTests {
   private static final String EMPTIED =
       """

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class GenerateCommandTests {
     "stack, edn",
     "counter, jsonl"
   })
+  @Tag("commands")
   void what_is_generated_is_judged_as_what_it_is_called(String model, String format) {
     String options = "--model " + model + " --operations 120 --keys 2 --format " + format;
     String unknown = model.equals("mutex") ? "" : " --indeterminate 0.05";

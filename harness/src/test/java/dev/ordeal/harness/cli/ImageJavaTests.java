@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs Java programs in a container, in the JVM simulator and on the container's own JVM. */
-@Tag("slow")
+@Tag("images")
 class ImageJavaTests {
   private static final String PROGRAM = "java " + ImageProgram.class.getName();
   private static final String ASK = "bash -c 'grep kept </dev/tcp/app/7000'";

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs a service whose entry script has a costly first boot, and counts its starts in a file. */
-@Tag("slow")
+@Tag("images")
 class KeptDiskTests {
   @AutoClose private static final TrialSimulator SIMULATOR = new TrialSimulator();
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks for Knossos on the command line: where it is missing, and where it is not. */
-@Tag("slow")
+@Tag("checkers")
 class KnossosEngineTests {
   private static final String VALID =
       """

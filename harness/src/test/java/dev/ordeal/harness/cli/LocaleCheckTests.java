@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("checkers")
 class LocaleCheckTests {
   @Test
   void an_argument_that_has_lost_characters_is_refused() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Maelstrom's options have the same meaning in Ordeal. */
-@Tag("slow")
+@Tag("linux")
 class MaelstromOptionsTests {
   @TempDir private Path store;
 

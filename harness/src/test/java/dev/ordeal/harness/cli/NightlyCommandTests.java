@@ -22,7 +22,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /** Whole nights in the simulated world. */
-@Tag("slow")
+@Tag("commands")
 class NightlyCommandTests {
   /**
    * The planted bug is found within these seconds by most seeds, never by trials without a kill.

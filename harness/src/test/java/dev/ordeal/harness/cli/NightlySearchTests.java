@@ -64,6 +64,7 @@ class NightlySearchTests {
   }
 
   @Test
+  @Tag("search")
   void a_failure_is_new_then_known_then_no_longer_seen_then_back_again() throws Exception {
     Result first = night(BUG, 1);
     assertThat(first.exitCode()).as(first.out()).isEqualTo(1);
@@ -155,7 +156,7 @@ class NightlySearchTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("search")
   void a_killed_night_keeps_what_it_found() throws Exception {
     Path output = directory.resolve("output");
     Process night =

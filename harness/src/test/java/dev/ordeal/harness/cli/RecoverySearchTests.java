@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Searches {@code samples/recovery} by the command line, and confirms its failures on Docker. */
-@Tag("slow")
+@Tag("recovery")
 class RecoverySearchTests {
   private static final String BUGGY = "../samples/recovery/compose.yml";
   private static final String FIXED = BUGGY + ",../samples/recovery/fixed.yml";

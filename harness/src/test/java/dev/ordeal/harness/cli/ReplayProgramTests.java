@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Slow, since each command starts a JVM that simulates the whole Paxos node. */
-@Tag("slow")
+@Tag("linux")
 class ReplayProgramTests {
   @TempDir private Path store;
 

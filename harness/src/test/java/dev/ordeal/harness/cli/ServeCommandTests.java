@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Serves a store by a real process, until Ctrl-C, and what real commands left in one. */
-@Tag("slow")
+@Tag("commands")
 class ServeCommandTests {
   private static final Pattern LINE =
       Pattern.compile("serving .* on (http://127\\.0\\.0\\.1:\\d+/) until Ctrl-C");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Searches whole run stores for made-up secrets. */
-@Tag("slow")
+@Tag("docker")
 class StoredSecretsTests {
   /** Tells all that it knows, and answers each read with a value that only looks like a secret. */
   private static final String NODE =

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trials of a small store in Python that a file describes. */
-@Tag("slow")
+@Tag("commands")
 class TargetFileCommandTests {
   private static final String STORE =
       """

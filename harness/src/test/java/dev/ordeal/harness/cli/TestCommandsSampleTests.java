@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("images")
 class TestCommandsSampleTests {
   private static final String BUGGY = "../samples/test-commands/compose.yml";
   private static final String FIXED = BUGGY + ",../samples/test-commands/fixed.yml";

@@ -2,6 +2,9 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.file.Yaml;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.Load;
@@ -99,5 +103,33 @@ class WorkflowTests {
       }
     }
     assertThat(ours).isPositive();
+  }
+
+  @Test
+  void the_nightly_workflow_runs_every_step_of_the_full_check() throws Exception {
+    Value full = Yaml.read(ROOT.resolve(".github/workflows/nightly.yml"));
+    for (String key : List.of("jobs", "full", "strategy", "matrix", "area")) {
+      full = full.entries().get(key);
+    }
+
+    assertThat(
+            listed(0, Stream.concat(Stream.of("arm64"), full.list().stream().map(Value::scalar))))
+        .contains("checkers/tests", "commands/nightly")
+        .isEqualTo(listed(0, Stream.empty()));
+  }
+
+  @Test
+  void an_unknown_area_is_refused_with_the_known_ones() throws Exception {
+    assertThat(listed(254, Stream.of("dock"))).hasLineCount(1).contains("'dock'", " docker docs ");
+  }
+
+  private static String listed(int exitCode, Stream<String> areas) throws Exception {
+    Process full =
+        new ProcessBuilder(Stream.concat(Stream.of("../.ci/full", "--list"), areas).toList())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(full.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(full.waitFor()).as(output).isEqualTo(exitCode);
+    return output;
   }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.registry.Registry;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExperimentFileTests {
@@ -41,6 +42,7 @@ class ExperimentFileTests {
       """;
 
   @Test
+  @Tag("commands")
   void the_schema_says_what_the_reader_does() throws Exception {
     SchemaCase schema = new SchemaCase("experiment.schema.json", ExperimentFile::of, 2);
 

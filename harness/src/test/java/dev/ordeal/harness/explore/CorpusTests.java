@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CorpusTests {
   private static final int STATES = 1 << 15;
 
   @Test
+  @Tag("search")
   void nothing_grows_for_ever_over_a_million_trials_of_which_most_see_something_new() {
     Corpus corpus = new Corpus(1);
     SplittableRandom random = new SplittableRandom(7);

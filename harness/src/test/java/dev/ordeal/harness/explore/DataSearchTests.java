@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Deletions and values of many sizes, in a store that a target file describes. */
-@Tag("slow")
+@Tag("search")
 class DataSearchTests {
   private static final TrialSimulator SIMULATOR = new TrialSimulator();
   @TempDir private Path folder;

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Searches of Java programs that are not built on majorities. */
-@Tag("slow")
+@Tag("search")
 class SystemShapesTests {
   private static final TrialSimulator SIMULATOR = new TrialSimulator();
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Damages good files at random. Each must be read, or refused in one short line. {@code
  * -Dordeal.fuzz.files} says how many of each kind, and {@code -Dordeal.fuzz.seed} the first seed.
  */
-@Tag("slow")
+@Tag("checkers")
 class FuzzTests {
   private static final int FILES = Integer.getInteger("ordeal.fuzz.files", 1000);
   private static final long FIRST_SEED = Long.getLong("ordeal.fuzz.seed", 0);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@link ExcuseExamples} as a user's build would. */
-@Tag("slow")
+@Tag("junit")
 class ExcusedErrorsTests {
   @Test
   void only_a_connection_error_during_a_fault_is_excused(@TempDir Path directory) throws Exception {

@@ -30,7 +30,7 @@ class OrdinaryProjectTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("junit")
   @Tag("nightly")
   void works_with_junit_5_mockito_jacoco_and_an_old_jackson() throws Exception {
     List<Path> libraries =

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulation tests find races between threads, and only those. */
-@Tag("slow")
+@Tag("junit")
 class RaceSearchTests {
   private static final String LIBRARIES = "-Dordeal.races=libraries";
   private static final String SEATS = "org.example.races.SeatExamples";

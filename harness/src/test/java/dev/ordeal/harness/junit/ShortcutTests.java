@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kept classes change the verdict of no simulation test, and no run is without limits. */
-@Tag("slow")
+@Tag("junit")
 class ShortcutTests {
   @AutoClose private static final TrialSimulator SIMULATOR = new TrialSimulator();
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@link PlainExamples} as a user's build would. */
-@Tag("slow")
+@Tag("junit")
 class SilentPassTests {
   @TempDir private static Path directory;
   private static String output;

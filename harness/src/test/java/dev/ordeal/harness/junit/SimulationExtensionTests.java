@@ -26,7 +26,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
 /** Runs the simulation tests of {@link TillExamples}, and reads what their user would. */
-@Tag("slow")
+@Tag("junit")
 class SimulationExtensionTests {
   @TempDir private static Path directory;
   private static Map<String, String> said;

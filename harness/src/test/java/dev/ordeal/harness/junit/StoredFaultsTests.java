@@ -35,7 +35,7 @@ class StoredFaultsTests {
   }
 
   /** A simulation test fails if a fault that it was given does not land. */
-  @Tag("slow")
+  @Tag("junit")
   @ParameterizedTest(name = "line {index}")
   @MethodSource("texts")
   void every_fault_of_a_stored_text_lands(String faults) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The failure of a simulation test is a scenario like any other, with any fault. */
-@Tag("slow")
+@Tag("junit")
 @Tag("nightly")
 class TestScenarioTests {
   private static final String TEST = "org.example.till.SearchExamples#trusts_memory_and_clock";

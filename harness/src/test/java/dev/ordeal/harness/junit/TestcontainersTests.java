@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@link ContainerExamples} as a user's build would. */
-@Tag("slow")
+@Tag("junit")
 class TestcontainersTests {
   private static final String EXAMPLES = ContainerExamples.class.getName();
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs commands and tests on a machine that has no JDK 25. */
-@Tag("slow")
+@Tag("junit")
 @Timeout(900)
 class WorkerContainerTests {
   private static final String NOTICE = "simulating in a container";

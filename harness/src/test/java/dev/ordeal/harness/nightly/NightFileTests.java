@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NightFileTests {
@@ -48,6 +49,7 @@ class NightFileTests {
   }
 
   @Test
+  @Tag("commands")
   void the_schema_says_what_the_reader_does() throws Exception {
     SchemaCase schema = new SchemaCase("nightly.schema.json", NightFile::of, 1);
 

@@ -15,6 +15,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class MessageStoryTests {
   }
 
   @Test
+  @Tag("commands")
   void shows_how_a_new_leader_forgot_a_write() throws Exception {
     TrialResult result = DemoTrial.run(store);
 

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SecondRunTests {
@@ -24,6 +25,7 @@ class SecondRunTests {
   }
 
   @Test
+  @Tag("commands")
   void a_trial_that_differs_is_reported() throws Exception {
     TrialPlan plan = plan();
 

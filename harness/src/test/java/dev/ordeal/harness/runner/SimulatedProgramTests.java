@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trials of Java programs in the simulation, from a JVM that cannot simulate them. */
-@Tag("slow")
+@Tag("java")
 class SimulatedProgramTests {
   @TempDir private Path store;
 

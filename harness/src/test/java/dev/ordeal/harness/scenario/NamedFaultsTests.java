@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Late links, stalled threads and damaged files, each against a server with and without a weakness.
  */
-@Tag("slow")
+@Tag("search")
 class NamedFaultsTests {
   private static final Registry REGISTRY = Registry.load();
   private static final TrialSimulator SIMULATOR = new TrialSimulator();

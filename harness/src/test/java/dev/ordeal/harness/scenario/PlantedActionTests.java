@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Upgrades and maintenance of a small store that a file describes, with and without planted
  * weaknesses.
  */
-@Tag("slow")
+@Tag("search")
 class PlantedActionTests {
   private static final TrialSimulator SIMULATOR = new TrialSimulator();
 

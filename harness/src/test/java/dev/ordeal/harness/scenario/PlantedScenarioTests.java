@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Scripted failures of planted bugs: each shows what it expects, and nothing without the bug. */
-@Tag("slow")
+@Tag("search")
 class PlantedScenarioTests {
   static List<PlantedBug> scripted() {
     return new PaxosTarget().plants().stream().filter(each -> each.scenario().isPresent()).toList();

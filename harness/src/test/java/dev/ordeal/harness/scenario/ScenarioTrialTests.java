@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Java programs, which this JVM cannot simulate, so that others get the text of a trial. */
-@Tag("slow")
+@Tag("search")
 class ScenarioTrialTests {
   private final TrialPlan plan =
       Trial.named("program")

@@ -23,7 +23,7 @@ import org.example.standby.StandbyTarget;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("search")
 class ShrinkingTests {
 
   private static TrialPlan plan(long seed) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults at events of Java programs, and the ways in which such programs stop for good. */
-@Tag("slow")
+@Tag("search")
 class StandstillTests {
   private static final TrialSimulator SIMULATOR = new TrialSimulator();
 

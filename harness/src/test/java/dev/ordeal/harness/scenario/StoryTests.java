@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The protocol's stories: what happens in each scenario is what happened when it was last read.
  * {@code -Dscenario.rewrite=true} writes the stories anew, to be read before they are committed.
  */
-@Tag("slow")
+@Tag("search")
 class StoryTests {
   private static final Path FOLDER = Path.of("src", "test", "resources", "scenarios");
 

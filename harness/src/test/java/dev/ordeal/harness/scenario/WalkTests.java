@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,7 @@ class WalkTests {
 
   @ParameterizedTest
   @MethodSource("workloads")
+  @Tag("search")
   void a_correct_store_passes_with_every_workload(String workload) throws Exception {
     for (long seed = 1; seed <= Rounds.of(1, 50); seed++) {
       SimulatedTrial run =
@@ -77,6 +79,7 @@ class WalkTests {
   }
 
   @Test
+  @Tag("search")
   void its_steps_as_text_give_the_same_history() throws Exception {
     for (long seed = 1; seed <= Rounds.of(10, 200); seed++) {
       TrialPlan plan = walk(seed).plan();

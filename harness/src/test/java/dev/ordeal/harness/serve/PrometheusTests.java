@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real Prometheus with the files of the folder {@code ops}. */
-@Tag("slow")
+@Tag("commands")
 class PrometheusTests {
   private static final Path OPS = Path.of("..", "ops").toAbsolutePath().normalize();
   private static final JsonMapper JSON = JsonMapper.builder().build();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Looks at every page of the run store in a real browser, where there is one: on a phone, a tablet
  * and a wide screen nothing sticks out, no script complains, and forms lead where they should.
  */
-@Tag("slow")
+@Tag("commands")
 class ServeBrowserTests {
   @TempDir private Path directory;
 

@@ -75,19 +75,19 @@ class RoleTargetTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("java")
   void clients_and_faults_go_to_their_role() throws TrialException {
     survivesKillsOfTills(trial("kill:till"));
   }
 
   @Test
-  @Tag("slow")
+  @Tag("java")
   void the_same_on_real_processes() throws TrialException {
     survivesKillsOfTills(trial("kill:till").on(local()));
   }
 
   @Test
-  @Tag("slow")
+  @Tag("java")
   void a_ledger_in_memory_does_not_survive_its_kill() throws TrialException {
     TrialResult result = trial("kill:ledger").run();
 

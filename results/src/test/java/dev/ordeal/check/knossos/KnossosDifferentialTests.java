@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares our engines with the real Knossos, if it is installed. */
-@Tag("slow")
+@Tag("checkers")
 class KnossosDifferentialTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(20), 1L << 30);
 

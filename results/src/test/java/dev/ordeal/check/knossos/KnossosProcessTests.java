@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Replaces Knossos by a real process that misbehaves. None of this may lead to a verdict. */
-@Tag("slow")
+@Tag("checkers")
 @Timeout(120)
 class KnossosProcessTests {
   private static final long MEMORY = 64L << 20;

@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Passes the proofs of random histories to the verifier, which knows nothing of the checker. */
@@ -45,6 +46,7 @@ class TransactionVerifierTests {
   }
 
   @Test
+  @Tag("checkers")
   void every_proof_about_registers_with_versions_is_accepted() {
     verifyAll(
         seed ->

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the register monitor on histories whose failed cas operations are observations. */
-@Tag("slow")
+@Tag("checkers")
 class FailedCasMonitorTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(30));
   private static final FailedCas RULE = FailedCas.OBSERVE;

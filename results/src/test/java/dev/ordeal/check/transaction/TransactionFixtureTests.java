@@ -217,7 +217,7 @@ class TransactionFixtureTests {
   }
 
   /** {@code -Dordeal.transactions.planted=1000000} takes a minute for each. */
-  @Tag("slow")
+  @Tag("checkers")
   @Test
   void anomalies_are_found_among_very_many_transactions() {
     int transactions =

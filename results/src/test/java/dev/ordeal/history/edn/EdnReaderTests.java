@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,6 +118,7 @@ class EdnReaderTests {
   }
 
   @Test
+  @Tag("checkers")
   void refuses_what_is_too_long_but_not_many_forms() throws IOException {
     assertThat(read("1 ".repeat(Limits.RECORD_BYTES))).hasSize(Limits.RECORD_BYTES);
 

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class FailureReportTests {
   }
 
   @Test
+  @Tag("checkers")
   void tells_a_failure_without_operations_with_its_faults_exits_and_logs() throws IOException {
     RunDirectory run = failedAssertion(directory, "Order 3 was charged twice.");
 
@@ -176,6 +178,7 @@ class FailureReportTests {
   }
 
   @Test
+  @Tag("checkers")
   void a_page_with_a_hundred_thousand_lines_has_less_than_five_megabytes() throws IOException {
     RunDirectory run = failedAssertion(directory, "Lost.");
     addLongLog(run, 100_000);
@@ -187,6 +190,7 @@ class FailureReportTests {
   }
 
   @Test
+  @Tag("checkers")
   void the_heal_that_a_standstill_sets_off_is_not_among_its_steps() throws IOException {
     RunDirectory run = failedAssertion(directory, "No answer.");
     run.write(

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
@@ -121,6 +122,7 @@ class HistoryReportTests {
   }
 
   @Test
+  @Tag("checkers")
   void tells_how_transactions_contradict_one_another_with_nodes_times_and_faults()
       throws Exception {
     Path file =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Opens pages in a real browser, where there is one, and looks at what its scripts made of them.
  */
-@Tag("slow")
+@Tag("checkers")
 class ReportBrowserTests {
   /** True when the scripts have drawn everything, or one of them has failed. */
   private static final String DONE =

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the story with the true states of a model cluster under random faults. */
@@ -154,6 +155,7 @@ class StoryTests {
   }
 
   @Test
+  @Tag("checkers")
   void shows_each_fault_and_operation_and_the_true_state_of_each_node() throws Exception {
     for (int seed = 0; seed < 500; seed++) {
       Random random = new Random(seed);

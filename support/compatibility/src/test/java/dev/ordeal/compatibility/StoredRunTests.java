@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replays the stored run of ZooKeeper, which the tests of the harness lack the target for. */
-@Tag("slow")
+@Tag("commands")
 class StoredRunTests {
   @Test
   void a_run_with_steps_and_a_trap_is_replayed(@TempDir Path store) {

@@ -6,6 +6,6 @@ public final class Rounds {
 
   /** Returns one of the two. A test that counts its cases must compare with this number. */
   public static int of(int inABuild, int nightly) {
-    return Boolean.getBoolean(SkipRules.NIGHTLY_PROPERTY) ? nightly : inABuild;
+    return Boolean.getBoolean("ordeal.nightly") ? nightly : inABuild;
   }
 }

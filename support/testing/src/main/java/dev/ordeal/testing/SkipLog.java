@@ -51,9 +51,7 @@ public final class SkipLog implements TestExecutionListener {
 
   @Override
   public void executionSkipped(TestIdentifier test, String reason) {
-    if (!reason.equals(SkipRules.OTHER_SHARE)) {
-      note(test, reason);
-    }
+    note(test, reason);
   }
 
   @Override
@@ -81,7 +79,7 @@ public final class SkipLog implements TestExecutionListener {
     }
   }
 
-  static String name(TestIdentifier test) {
+  private static String name(TestIdentifier test) {
     Object source = test.getSource().orElse(null);
     if (source instanceof MethodSource method) {
       return method.getJavaClass().getSimpleName() + "." + method.getMethodName();

@@ -1,5 +1,6 @@
 package dev.ordeal.testing;
 
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -12,27 +13,22 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import org.junit.platform.engine.UniqueId;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Decides which tests may be skipped. A test tagged {@code slow} runs only in Maven's profile
- * {@code slow}, or if it is named. One tagged {@code nightly} runs only with {@code
- * -Dordeal.nightly}, or in its {@link NightlyShare}. A test that lacks something aborts through
- * {@link Needs}; if {@code ORDEAL_ALLOWED_SKIPS} is set, it fails unless that lists its {@link
- * Prerequisite}. Any other abort fails.
+ * Decides which tests may be skipped. A test of an {@link Area} runs only in Maven's profile {@code
+ * slow}, or if it is named. A test with other tags and no area fails, since no level of the checks
+ * would choose it. A test that lacks something aborts through {@link Needs}; if {@code
+ * ORDEAL_ALLOWED_SKIPS} is set, it fails unless that lists its {@link Prerequisite}. Any other
+ * abort fails.
  */
 public final class SkipRules
     implements ExecutionCondition,
         InvocationInterceptor,
         TestExecutionExceptionHandler,
         LifecycleMethodExecutionExceptionHandler {
-  static final String SLOW = "tagged slow; -Pslow runs them";
-  static final String OTHER_SHARE = "in another share of the nightly tests";
+  static final String SLOW = "slow; .ci/full runs them";
 
-  static final String NIGHTLY_PROPERTY = "ordeal.nightly";
-
-  private static final String NIGHTLY = "tagged nightly; .ci/nightly runs them";
   private static final String VARIABLE = "ORDEAL_ALLOWED_SKIPS";
 
   private final Set<Prerequisite> allowed;
@@ -67,26 +63,24 @@ public final class SkipRules
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    // Only Maven sets these to false, so all tests still run in an IDE.
-    if (context.getTags().contains("slow")
-        && isFalse(context, "ordeal.slow")
-        && context.getConfigurationParameter("test").isEmpty()) {
-      return ConditionEvaluationResult.disabled(SLOW);
+    boolean isSlow = !Collections.disjoint(context.getTags(), Area.tags());
+    // Other classes are examples that a test runs, with a user's tags.
+    boolean isOurs =
+        context
+            .getTestClass()
+            .filter(type -> type.getNestHost().getName().endsWith("Tests"))
+            .isPresent();
+    if (isOurs && !isSlow && !context.getTags().isEmpty()) {
+      throw new IllegalStateException(
+          "a test with the tags %s belongs to no level: remove them, or add one of %s"
+              .formatted(context.getTags(), Area.tags()));
     }
-    Optional<NightlyShare> share =
-        context.getConfigurationParameter(NightlyShare.PROPERTY).map(NightlyShare::parse);
-    if (context.getTags().contains("nightly") && share.isPresent()) {
-      return share.get().leavesOut(UniqueId.parse(context.getUniqueId()))
-          ? ConditionEvaluationResult.disabled(OTHER_SHARE)
-          : ConditionEvaluationResult.enabled("in this share");
-    }
-    return context.getTags().contains("nightly") && isFalse(context, NIGHTLY_PROPERTY)
-        ? ConditionEvaluationResult.disabled(NIGHTLY)
+    // Only Maven sets this to false, so all tests still run in an IDE.
+    return isSlow
+            && context.getConfigurationParameter("ordeal.slow").equals(Optional.of("false"))
+            && context.getConfigurationParameter("test").isEmpty()
+        ? ConditionEvaluationResult.disabled(SLOW)
         : ConditionEvaluationResult.enabled("quick, or asked for");
-  }
-
-  private static boolean isFalse(ExtensionContext context, String parameter) {
-    return context.getConfigurationParameter(parameter).equals(Optional.of("false"));
   }
 
   @Override

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a client does and claims, with a single member that runs in this process. */
-@Tag("slow")
+@Tag("systems")
 class CpClientTests {
   private static final Operation READ = new Operation("read", "k", null);
 

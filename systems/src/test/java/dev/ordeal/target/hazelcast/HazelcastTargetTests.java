@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the environment local needs Linux")
 class HazelcastTargetTests {
 
-  @Tag("slow")
+  @Tag("systems")
   @OrdealTrial
   void stays_linearizable_when_members_are_cut_off(Trial trial) throws Exception {
     TrialResult result =

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the environment local needs Linux")
 class JGroupsRaftTargetTests {
 
-  @Tag("slow")
+  @Tag("systems")
   @OrdealTrial
   void stays_linearizable_when_leaders_are_killed_and_cut_off(Trial trial) throws Exception {
     TrialResult result =

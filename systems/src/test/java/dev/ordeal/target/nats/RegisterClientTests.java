@@ -96,7 +96,7 @@ class RegisterClientTests {
           '' | "last_seq":8                              | FAIL
           '' | "last_seq":9,"subjects":{"data.aw":1}     | FAIL
           """)
-  @Tag("slow")
+  @Tag("systems")
   void an_old_server_answers_only_what_an_up_to_date_one_still_stores(
       String held, String state, EventType type) throws Exception {
     this.state = state;
@@ -107,6 +107,7 @@ class RegisterClientTests {
   }
 
   @Test
+  @Tag("systems")
   void a_deposed_old_leader_causes_no_mismatch_and_no_empty_deletion() throws Exception {
     state = "\"last_seq\":8";
 

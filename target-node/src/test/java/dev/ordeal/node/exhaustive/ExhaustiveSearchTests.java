@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExhaustiveSearchTests {
 
   @Test
+  @Tag("store")
   void two_ballots_are_safe_in_every_state() {
     ExhaustiveSearch.Result result = ExhaustiveSearch.of(Instance.TWO_BALLOTS);
     assertThat(result.violation()).isEmpty();
@@ -72,7 +73,7 @@ class ExhaustiveSearchTests {
         Instance.TWO_BALLOTS.withWrites(0).withShrinks(1));
   }
 
-  @Tag("slow")
+  @Tag("store")
   @Tag("nightly")
   @ParameterizedTest
   @MethodSource("larger")
@@ -83,7 +84,7 @@ class ExhaustiveSearchTests {
     assertThat(result.violation()).isEmpty();
   }
 
-  @Tag("slow")
+  @Tag("store")
   @Tag("nightly")
   @ParameterizedTest
   @CsvSource({"M14,I06", "M16,I07"})

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.node.format.FormatVersion;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ class EventualHandlerTests {
   @TempDir private Path directory;
 
   @Test
+  @Tag("store")
   void nodes_accept_writes_alone_and_tell_each_other() throws Exception {
     try (ServerCluster cluster = new ServerCluster(directory, 81, 7451)) {
       cluster.format(2, FormatVersion.V3);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Attacks the peer port of a running cluster, as a stranger and as a faulty member. */
-@Tag("slow")
+@Tag("store")
 @Timeout(120)
 class HostilePeersTests {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose data is deleted. */
-@Tag("slow")
+@Tag("store")
 @Timeout(120)
 class LostDiskTests {
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster of three real processes, which are killed and restarted. */
-@Tag("slow")
+@Tag("store")
 @Timeout(180)
 class NodeProcessTests {
 

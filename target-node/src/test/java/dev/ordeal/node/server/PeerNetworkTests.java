@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The networks of two nodes over real sockets, with a proxy from a to b. */
-@Tag("slow")
+@Tag("store")
 @Timeout(120)
 class PeerNetworkTests {
 

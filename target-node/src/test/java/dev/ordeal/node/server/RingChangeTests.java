@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ class RingChangeTests {
   }
 
   @Test
+  @Tag("store")
   void a_node_that_the_cluster_did_not_know_takes_the_place_of_another() throws Exception {
     try (ServerCluster cluster = new ServerCluster(directory, 101, 7521).start()) {
       Await.until("a write is acknowledged", () -> cluster.client(0).put("k", "1").status() == 200);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.node.format.FormatVersion;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ class RollingUpgradeTests {
   @TempDir private Path directory;
 
   @Test
+  @Tag("store")
   void a_cluster_serves_while_its_nodes_write_different_formats() throws Exception {
     try (ServerCluster cluster = new ServerCluster(directory, 75, 7431)) {
       for (int node = 0; node < NODES; node++) {

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,7 @@ class SlowClientsTests {
   }
 
   @Test
+  @Tag("store")
   void clients_that_do_not_read_their_answers_do_not_keep_others_waiting() throws Exception {
     assertThat(client.put("large", LARGE).status()).isEqualTo(200);
     for (int i = 0; i < CLIENTS; i++) {
@@ -83,6 +85,7 @@ class SlowClientsTests {
 
   /** If both ports shared the limit, the oldest connection would be closed first. */
   @Test
+  @Tag("store")
   void the_admin_port_answers_on_an_old_connection_while_clients_flood_the_other_port()
       throws Exception {
     try (Socket admin = new Socket(address.getAddress(), address.getPort() + 2)) {

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -82,6 +83,7 @@ class Version1CrashTests {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("store")
   void two_crashes_at_any_steps_lose_nothing(Tail tail) throws Exception {
     byte[] last = stored.read(LAST);
     if (tail == Tail.TORN_FRAME) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("store")
 class WalTests {
 
   private static final LogIdentity IDENTITY = new LogIdentity("c1", "n1");

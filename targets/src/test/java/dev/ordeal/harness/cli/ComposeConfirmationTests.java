@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Docker follows a failure that the simulation of a Compose file has shown. */
-@Tag("slow")
+@Tag("docker")
 @Tag("nightly")
 class ComposeConfirmationTests {
   @TempDir private Path store;

@@ -41,7 +41,7 @@ class TargetsOfFilesTests {
   }
 
   @Test
-  @Tag("slow") // Asks Maven's repository.
+  @Tag("systems") // Asks Maven's repository.
   void a_misspelt_version_is_refused_on_local_too() throws IOException {
     assertRefused(
         "nightly",

@@ -17,7 +17,7 @@ import dev.ordeal.workload.RegisterTxnWorkload;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("systems")
 class EtcdTargetTests {
 
   @OrdealTrial

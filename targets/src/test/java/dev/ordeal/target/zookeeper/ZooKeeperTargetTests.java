@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the environment local needs Linux")
 class ZooKeeperTargetTests {
 
-  @Tag("slow")
+  @Tag("systems")
   @OrdealTrial
   @Tag("nightly")
   void stays_linearizable_when_leaders_are_killed_and_cut_off(Trial trial) throws Exception {
@@ -49,7 +49,7 @@ class ZooKeeperTargetTests {
   }
 
   @Tag("nightly")
-  @Tag("slow")
+  @Tag("systems")
   @OrdealTrial
   void keeps_every_element_of_a_set_when_servers_are_killed(Trial trial) throws Exception {
     TrialResult result =

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class CoveragePlanTests {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 1_001, 2_001, 3_001, 4_001, 5_001, 6_001, 7_001})
+  @Tag("search")
   void the_first_two_dozen_trials_are_broad(long seed) {
     assertThat(items(plan(seed), 24))
         .contains(

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@link Mode} must be in {@code differences.txt}, or fail on a plain JVM too. {@code
  * -Dordeal.suites=avro,netty-testsuite-2} chooses cases by how their names begin.
  */
-@Tag("slow")
+@Tag("java")
 @Tag("nightly")
 class LibrariesTests {
   /**

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeepingClassesTests {
@@ -73,6 +74,7 @@ class KeepingClassesTests {
   }
 
   @Test
+  @Tag("commands")
   void trials_with_kept_classes_take_the_course_of_one_with_new_classes() throws Exception {
     NoisyTarget.requireJdk();
     TrialPlan plan =

@@ -27,6 +27,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class SimulatorWorkerTests {
   }
 
   @Test
+  @Tag("java")
   void one_worker_serves_stored_trials_second_runs_and_searches_whatever_they_print()
       throws Exception {
     TrialPlan plan = NoisyTarget.plan(store, Duration.ofSeconds(2));
@@ -115,6 +117,7 @@ class SimulatorWorkerTests {
   }
 
   @Test
+  @Tag("java")
   void an_interrupted_thread_ends_the_worker_and_keeps_the_history() throws Exception {
     Notes notes =
         new Notes() {
@@ -157,6 +160,7 @@ class SimulatorWorkerTests {
   }
 
   @Test
+  @Tag("java")
   void a_worker_is_replaced_once_a_library_has_been_fetched() throws Exception {
     TrialPlan plan = NoisyTarget.plan(store, Duration.ofSeconds(1));
     Notes notes = new Notes();

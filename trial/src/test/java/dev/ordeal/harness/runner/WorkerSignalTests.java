@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Signals to a program whose worker runs a trial. Slow, since each test starts two JVMs. */
-@Tag("slow")
+@Tag("java")
 @Timeout(180)
 class WorkerSignalTests {
   @TempDir private Path store;

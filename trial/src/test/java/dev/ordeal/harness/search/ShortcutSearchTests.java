@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A shortcut changes the verdict of no search of a cluster, and of no recheck. */
-@Tag("slow")
+@Tag("search")
 class ShortcutSearchTests {
   @AutoClose private static final TrialSimulator SIMULATOR = new TrialSimulator();
 

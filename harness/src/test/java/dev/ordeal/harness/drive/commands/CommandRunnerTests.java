@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs shell scripts as test commands, in the services {@code db}, a node, and {@code client}. */
-@Tag("slow")
+@Tag("images")
 class CommandRunnerTests {
   private static final String HEAD =
       """

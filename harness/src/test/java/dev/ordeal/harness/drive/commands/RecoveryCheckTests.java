@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Judges {@code samples/recovery}, as it is and with other tests. */
-@Tag("slow")
+@Tag("recovery")
 class RecoveryCheckTests {
   private static final String BUGGY = "../samples/recovery/compose.yml";
   private static final String FIXED = BUGGY + ",../samples/recovery/fixed.yml";

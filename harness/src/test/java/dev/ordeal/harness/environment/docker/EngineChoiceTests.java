@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real Compose and Ordeal ask the same one of two mock engines, however the user names it. */
-@Tag("slow")
+@Tag("docker")
 class EngineChoiceTests {
   @AutoClose private final MockEngine chosen = new MockEngine();
   @AutoClose private final MockEngine other = new MockEngine();

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Trials of a Compose file whose user has it running, with a fixed name for everything. */
-@Tag("slow")
+@Tag("docker")
 class LiveProjectTests {
   private static final String COMPOSE =
       """

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five nodes of our own store in containers, through a cut, a power failure and a pause. */
-@Tag("slow")
+@Tag("docker")
 @Tag("nightly")
 class PaxosInDockerTests {
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");

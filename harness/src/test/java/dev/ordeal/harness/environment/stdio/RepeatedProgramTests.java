@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the same trial again and again with programs in five languages, which use threads, timers,
  * random numbers and the order of maps. The property {@code ordeal.repetitions} sets how often.
  */
-@Tag("slow")
+@Tag("linux")
 @Tag("nightly")
 class RepeatedProgramTests {
   private static final int REPETITIONS = Integer.getInteger("ordeal.repetitions", 3);

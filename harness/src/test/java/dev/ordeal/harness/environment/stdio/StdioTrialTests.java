@@ -27,7 +27,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes in several languages, right and subtly wrong, as users do. */
-@Tag("slow")
+@Tag("linux")
 class StdioTrialTests {
   private static final List<String> WORKLOADS =
       List.of(

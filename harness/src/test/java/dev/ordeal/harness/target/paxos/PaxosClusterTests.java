@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(
     value = OS.LINUX,
     disabledReason = "needs Linux: 127.0.0.0/8 and /proc, as the environment itself does")
-@Tag("slow")
+@Tag("store")
 class PaxosClusterTests {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final int KEYS = 12;

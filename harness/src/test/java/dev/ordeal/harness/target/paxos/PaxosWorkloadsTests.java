@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The nodes execute the operations of these workloads themselves. */
-@Tag("slow")
+@Tag("store")
 class PaxosWorkloadsTests {
   @TempDir private Path store;
 

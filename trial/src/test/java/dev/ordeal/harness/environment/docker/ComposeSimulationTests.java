@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A Compose file in the simulation, held against the same file on Docker. */
-@Tag("slow")
+@Tag("images")
 class ComposeSimulationTests {
   private static final TrialSimulator SIMULATOR = new TrialSimulator();
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults of containers that Compose has made, judged by what the nodes hear of each other. */
-@Tag("slow")
+@Tag("docker")
 class ComposeTests {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final Grudge N3_ALONE =
@@ -254,6 +254,7 @@ class ComposeTests {
   }
 
   @Test
+  @Tag("alone")
   void what_a_killed_harness_did_is_undone(@TempDir Path folder) throws Exception {
     Path small =
         Files.writeString(

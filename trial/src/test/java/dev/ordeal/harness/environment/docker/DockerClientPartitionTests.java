@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients are cut off together with their node, seen by clients that talk to several nodes. */
-@Tag("slow")
+@Tag("docker")
 class DockerClientPartitionTests {
   private static final String NAME = "client-partition-" + ProcessHandle.current().pid();
   private static final List<String> NODES = List.of("n1", "n2", "n3");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults of power and disks, seen by other programs that write in the nodes' containers. */
-@Tag("slow")
+@Tag("docker")
 class DockerDiskTests {
   private static final String NAME = "disks-" + ProcessHandle.current().pid();
   private static final List<String> NODES = List.of("n1", "n2");

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults on a cluster of real containers, seen by the real traffic between its nodes. */
-@Tag("slow")
+@Tag("docker")
 class DockerEnvironmentTests {
   /** As long as the names that JUnit gives to trials. */
   private static final String NAME =

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of packets that a delay holds when that delay ends, changes, or gives way. */
-@Tag("slow")
+@Tag("docker")
 @Tag("nightly")
 class DockerHeldPacketsTests {
   private static final String NAME = "held-" + ProcessHandle.current().pid();

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a harness that is killed leaves in the engine, and that a living one's is not touched. */
-@Tag("slow")
+@Tag("docker")
+@Tag("alone")
 class DockerLeftoversTests {
   private static DockerClient engine;
 

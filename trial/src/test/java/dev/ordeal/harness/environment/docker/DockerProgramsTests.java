@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node in a container that runs two programs as another user, with little memory. */
-@Tag("slow")
+@Tag("docker")
 class DockerProgramsTests {
   private static final String NAME = "programs-" + ProcessHandle.current().pid();
   private static final Set<String> NODE = Set.of("n1");

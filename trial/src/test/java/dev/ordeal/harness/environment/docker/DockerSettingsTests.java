@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The user's settings for Docker are followed, and left as they are. */
-@Tag("slow")
+@Tag("docker")
 class DockerSettingsTests {
   @TempDir private Path home;
 

@@ -37,7 +37,7 @@ class EngineAddressTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("docker")
   void an_engine_that_cannot_be_reached_is_named() {
     assertThatThrownBy(() -> Environments.docker("tcp://127.0.0.1:1").leftovers())
         .isInstanceOf(EnvironmentException.class)

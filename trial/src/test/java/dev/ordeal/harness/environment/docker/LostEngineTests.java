@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An engine that was stopped while a trial used it. */
-@Tag("slow")
+@Tag("docker")
 class LostEngineTests {
   private static final String GONE = "the engine does not answer (No such file or directory)";
 

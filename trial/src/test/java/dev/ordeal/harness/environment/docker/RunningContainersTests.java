@@ -32,7 +32,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 
 /** Puts a container on trial that the test has started itself. */
-@Tag("slow")
+@Tag("docker")
 class RunningContainersTests {
   /** A store of registers. It keeps them in a file, unless its argument is another one. */
   private static final String STORE =

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * A cluster on three machines, and what its faults claim, seen by the nodes and engines themselves.
  * {@code .ci/several-machines} makes the machines; their clocks are far apart.
  */
-@Tag("slow")
+@Tag("docker")
 class SeveralMachinesTests {
   private static final String ENGINES = System.getenv("ORDEAL_ENGINES");
   private static final String NAME = "machines-" + ProcessHandle.current().pid();

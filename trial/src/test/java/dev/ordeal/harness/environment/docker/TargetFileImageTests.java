@@ -75,7 +75,7 @@ class TargetFileImageTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("images")
   void the_image_runs_as_its_user_and_the_installed_program_only_if_it_is_missing()
       throws Exception {
     TestEngine.engine();
@@ -90,7 +90,7 @@ class TargetFileImageTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("images")
   @Tag("nightly")
   void an_upgrade_runs_the_second_image_on_the_same_data() throws Exception {
     try (TrialSimulator simulator = new TrialSimulator()) {

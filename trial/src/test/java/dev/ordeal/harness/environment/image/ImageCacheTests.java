@@ -217,7 +217,7 @@ class ImageCacheTests {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("images")
   void zstd_is_read_in_several_frames_unless_it_is_cut_off() throws Exception {
     String frame = "28b52ffd0458750000306c617965722001006797be1401b62e6463";
     byte[] frames = HexFormat.of().parseHex("502a4d180100000000" + frame + frame);

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(
     value = OS.LINUX,
     disabledReason = "needs Linux: 127.0.0.0/8 and /proc, as the environment itself does")
-@Tag("slow")
+@Tag("processes")
+@Tag("alone")
 class LaunchFailureTests {
   private final LocalEnvironment environment = new LocalEnvironment();
 

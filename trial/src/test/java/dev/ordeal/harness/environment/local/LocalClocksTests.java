@@ -47,7 +47,7 @@ class LocalClocksTests {
 
   @ParameterizedTest
   @ValueSource(longs = {-60_000, 0, 60_000})
-  @Tag("slow")
+  @Tag("processes")
   void the_time_of_day_is_wrong_but_waits_are_as_long_as_before(long ahead) throws Exception {
     clocks.get("n1").set(ahead * MILLION, false);
     long before = System.currentTimeMillis();
@@ -90,6 +90,7 @@ class LocalClocksTests {
 
   /** The node's server may be written in Go, for example. */
   @Test
+  @Tag("processes")
   void health_checks_do_not_show_that_the_server_reads_the_wrong_time() throws Exception {
     Process checks = ofNode("sh", "-c", "while true; do date; sleep 0.1; done").start();
     try (BufferedReader output = checks.inputReader(UTF_8)) {
@@ -107,6 +108,7 @@ class LocalClocksTests {
   }
 
   @Test
+  @Tag("processes")
   void a_program_that_does_not_read_the_time_refuses_the_fault() {
     assertThat(clocks.get("n1").set(MILLION, true).status()).isEqualTo(Status.REFUSED);
   }

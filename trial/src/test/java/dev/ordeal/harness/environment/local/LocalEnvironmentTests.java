@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(
     value = OS.LINUX,
     disabledReason = "needs Linux: 127.0.0.0/8 and /proc, as the environment itself does")
-@Tag("slow")
+@Tag("processes")
+@Tag("alone")
 class LocalEnvironmentTests {
 
   @Test

@@ -70,7 +70,7 @@ class LocalMembersTests {
 
   @Tag("nightly")
   @Test
-  @Tag("slow")
+  @Tag("processes")
   void a_node_that_fails_while_it_joins_is_started_again() throws Exception {
     ClusterPlan plan = new ClusterPlan("joins-" + ProcessHandle.current().pid(), TinyTrial.THREE);
     try (Deployment deployment = new LocalEnvironment().launch(new FailsWhileItJoins(), plan)) {

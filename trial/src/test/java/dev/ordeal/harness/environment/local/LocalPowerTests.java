@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Power failures of real processes, seen in their files by another program. */
-@Tag("slow")
+@Tag("processes")
+@Tag("alone")
 class LocalPowerTests {
   private static final List<String> NODES = List.of("n1", "n2");
 

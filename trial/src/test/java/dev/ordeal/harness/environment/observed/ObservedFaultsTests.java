@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * Compares the evidence of faults with what the nodes themselves see, while clients write to all of
  * them. A build tries a few faults once; {@code .ci/faults-observed} tries all of them many times.
  */
-@Tag("slow")
+@Tag("docker")
 class ObservedFaultsTests {
   private static final String FEW = "partition:ring,kill,pause,program,restarts:upgrade";
   private static final String ALL =

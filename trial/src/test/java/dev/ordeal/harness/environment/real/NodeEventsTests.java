@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Slow, since it needs a C compiler and starts a JVM. */
-@Tag("slow")
+@Tag("processes")
 class NodeEventsTests implements NodeEvents.Listener {
   private final List<String> seen = new CopyOnWriteArrayList<>();
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs one program on a real JVM and in two simulated nodes. They may differ in the facts that the
  * manual lists, and must differ in those.
  */
-@Tag("slow")
+@Tag("processes")
 class ConformanceTests {
   private static final Path PAGE = Path.of("../docs/reference/jvm-simulation.md");
   private static final String HEAD = "| differs | in the simulation |";

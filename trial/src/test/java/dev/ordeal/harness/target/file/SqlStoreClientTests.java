@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client over SQL, against H2 in memory, whose driver comes from Maven's repository. */
-@Tag("slow")
+@Tag("processes")
 class SqlStoreClientTests {
   private static final String API =
       """

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(
     value = OS.LINUX,
     disabledReason = "needs Linux, where all of 127.0.0.0/8 is this machine")
-@Tag("slow")
+@Tag("processes")
 class RandomCutsTests {
   private static final int CUTS = 25;
   private static final long PACE_NANOS = 300_000;
