@@ -114,6 +114,7 @@ class KeptClassesTests {
   }
 
   @Test
+  @Tag("java")
   void events_of_the_flight_recorder_are_initialised_in_each_process() throws Exception {
     List<List<String>> parts = run("RecorderEvents");
 
@@ -124,6 +125,7 @@ class KeptClassesTests {
   }
 
   @Test
+  @Tag("java")
   void a_native_library_without_state_is_kept_with_the_classes() throws Exception {
     List<List<String>> parts = run("Library", "stateless");
 
@@ -133,6 +135,7 @@ class KeptClassesTests {
   }
 
   @Test
+  @Tag("java")
   void a_program_with_a_native_library_that_takes_locks_gets_new_classes() throws Exception {
     List<List<String>> parts = run("Library");
 
@@ -142,6 +145,7 @@ class KeptClassesTests {
   }
 
   @Test
+  @Tag("java")
   void a_class_that_is_generated_differently_each_time_leaves_the_others_kept() throws Exception {
     List<List<String>> parts = run("Generates", "varying");
 
@@ -154,6 +158,7 @@ class KeptClassesTests {
   }
 
   @Test
+  @Tag("java")
   void a_program_that_links_to_a_class_that_varies_gets_new_ones() throws Exception {
     List<List<String>> parts = run("Generates", "linked");
 
@@ -175,6 +180,7 @@ class KeptClassesTests {
   }
 
   @Test
+  @Tag("java")
   void a_program_that_defines_hidden_classes_gets_new_ones_and_that_is_said_once()
       throws Exception {
     List<List<String>> parts = run("Generates", "hidden");

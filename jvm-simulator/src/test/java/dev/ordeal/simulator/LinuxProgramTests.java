@@ -118,6 +118,7 @@ class LinuxProgramTests {
   }
 
   @Test
+  @Tag("linux")
   void failed_calls_are_named_and_logged_with_their_paths_and_addresses(@TempDir Path folder)
       throws Exception {
     Path script =
@@ -264,6 +265,7 @@ class LinuxProgramTests {
   }
 
   @Test
+  @Tag("linux")
   void the_processor_offers_no_random_numbers_where_they_can_be_hidden() throws Exception {
     String flags = Files.readString(Path.of("/proc/cpuinfo"));
     boolean shows = flags.contains(" rdrand") && !flags.contains(" cpuid_fault");

@@ -12,6 +12,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,11 +36,13 @@ class OwnJdkTests {
   }
 
   @Test
+  @Tag("java")
   void the_table_names_only_fields_that_the_jdk_has() throws Exception {
     assertThat(SimulatorTester.run(Missing.class, List.of())).isEmpty();
   }
 
   @Test
+  @Tag("java")
   void no_process_sees_what_another_has_set_and_a_second_simulation_is_like_the_first()
       throws Exception {
     List<String> once =

@@ -103,6 +103,7 @@ class RefusalTests {
   }
 
   @Test
+  @Tag("java")
   void a_class_that_cannot_be_rewritten_ends_the_jvm_and_is_named() throws Exception {
     Files.write(directory.resolve("Large.class"), large());
 

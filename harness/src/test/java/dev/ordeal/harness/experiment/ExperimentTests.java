@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class ExperimentTests {
   }
 
   @Test
+  @Tag("commands")
   void each_trial_is_compared_with_one_of_the_control_group() throws Exception {
     Path yaml =
         Files.writeString(
