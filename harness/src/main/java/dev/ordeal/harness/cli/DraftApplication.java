@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.environment.compose.SuiteChoice;
+import dev.ordeal.harness.stack.Stack;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -20,18 +20,15 @@ record DraftApplication(DraftService entry, List<DraftService> servers, boolean 
           "pgbouncer|pgpool|pgcat|proxysql|maxscale|pgadmin4?|adminer|phpmyadmin|mongo-express|redisinsight|redis-commander"
               + "|kafka-ui|kafdrop|akhq|cp-.*|zoonavigator|nats-box|management-center|prometheus|grafana|cadvisor|mailhog|mailpit|.*exporter");
 
-  static Optional<DraftApplication> in(List<DraftService> all) {
-    List<DraftService> tests =
-        all.stream()
-            .filter(each -> SuiteChoice.isNameOfTests(each.name()) && !each.hasKey("ports"))
-            .toList();
+  static Optional<DraftApplication> in(Stack stack, List<DraftService> all) {
+    List<String> tests = stack.tests();
     List<DraftService> servers =
         all.stream()
             .filter(
                 each ->
-                    !tests.contains(each)
+                    !tests.contains(each.name())
                         && !each.isJob()
-                        && all.stream().noneMatch(other -> other.awaitsEndOf(each)))
+                        && !stack.jobs().contains(each.name()))
             .toList();
     List<DraftService> stores =
         servers.stream().filter(each -> KnownSystem.of(each).isPresent()).toList();
@@ -46,14 +43,14 @@ record DraftApplication(DraftService entry, List<DraftService> servers, boolean 
                     each ->
                         !each.runs(PROXY)
                             && (servers.stream().anyMatch(each::uses)
-                                || (each.hasKey("build") && each.hasKey("ports"))));
+                                || (each.isBuilt() && each.hasPorts())));
     if (own.isEmpty() || (!usesStore && tests.isEmpty())) {
       return Optional.empty();
     }
     DraftService entry =
         Collections.max(
             own,
-            Comparator.comparing((DraftService each) -> each.hasKey("ports"))
+            Comparator.comparing((DraftService each) -> each.hasPorts())
                 .thenComparing(each -> own.stream().noneMatch(other -> other.uses(each)))
                 .thenComparing(each -> servers.stream().anyMatch(each::uses)));
     return Optional.of(new DraftApplication(entry, servers, !tests.isEmpty()));

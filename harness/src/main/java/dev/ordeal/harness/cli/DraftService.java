@@ -1,14 +1,16 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.file.Value;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.ComposeValues;
+import dev.ordeal.harness.stack.PortMapping;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What {@code init} reads from a service that Compose has resolved. */
-record DraftService(String name, Value definition) {
+/** What {@code init} guesses about a service. */
+record DraftService(ComposeService service) {
   private static final Pattern JOB =
       Pattern.compile(
           "(.*[-_])?(init|setup|creator|migrate|migrations?|seed|backups?|cli|client|arbiter|exporter)([-_].*|\\d*)");
@@ -19,27 +21,29 @@ record DraftService(String name, Value definition) {
   private static final String ANY_PORT =
       "(?i)(?:port[= ]|(?:localhost|\\d\\.\\d+|[= ]):)(\\d{2,5})\\b";
 
-  private static Stream<String> words(Value value) {
-    if (value.isMapping()) {
-      return value.entries().entrySet().stream()
-          .map(each -> each.getKey() + "=" + String.join(" ", words(each.getValue()).toList()));
-    }
-    return value.isList() && !value.isEmptyList()
-        ? value.list().stream().flatMap(DraftService::words)
-        : Stream.of(value.scalar());
+  String name() {
+    return service.name();
   }
 
-  private Stream<Value> fields(String... keys) {
-    return Stream.of(keys).map(definition.entries()::get).filter(Objects::nonNull);
+  private static Stream<String> words(JsonNode value) {
+    if (value.isObject()) {
+      return value
+          .propertyStream()
+          .map(each -> each.getKey() + "=" + String.join(" ", words(each.getValue()).toList()));
+    }
+    return ComposeValues.texts(value).stream();
   }
 
   private String text(String separator, String... keys) {
-    return fields(keys).flatMap(DraftService::words).collect(Collectors.joining(separator));
+    return Stream.of(keys)
+        .map(service.keys()::path)
+        .flatMap(DraftService::words)
+        .collect(Collectors.joining(separator));
   }
 
   /** Returns its image, or how that is built. */
   String origin() {
-    return text(" ", definition.entries().containsKey("image") ? "image" : "build");
+    return text(" ", service.text("image").isPresent() ? "image" : "build");
   }
 
   /**
@@ -47,9 +51,9 @@ record DraftService(String name, Value definition) {
    * own.
    */
   String program() {
-    return definition.entries().containsKey("image")
+    return service.text("image").isPresent()
         ? origin().replaceAll(".*/|[:@][^/]*$", "")
-        : name.replaceFirst("[-_\\d].*", "");
+        : name().replaceFirst("[-_\\d].*", "");
   }
 
   String command() {
@@ -81,14 +85,9 @@ record DraftService(String name, Value definition) {
   /** Returns the ports inside the container that it publishes or exposes. */
   List<Integer> declaredPorts() {
     return numbers(
-        fields("ports", "expose")
-            .filter(list -> !list.isEmptyList())
-            .flatMap(list -> list.list().stream())
-            .map(
-                port ->
-                    port.isMapping()
-                        ? port.entries().getOrDefault("target", port).scalar()
-                        : port.scalar().replaceAll(".*:|/tcp$", "")));
+        Stream.concat(service.ports().stream(), service.exposedPorts().stream())
+            .filter(PortMapping::isTcp)
+            .map(PortMapping::target));
   }
 
   /** Returns all numbers that look like its ports, the likeliest first. */
@@ -114,17 +113,21 @@ record DraftService(String name, Value definition) {
   /** Returns whether it serves no clients: a job, a Sentinel, an arbiter or a controller. */
   boolean isHelper() {
     boolean sentinel =
-        (name + program() + command()).contains("sentinel")
+        (name() + program() + command()).contains("sentinel")
             && !has("redis-server(?![^&;\\n]*sentinel)");
     return sentinel || isJob() || has("PROCESS_ROLES=controller$|REPLICA_SET_MODE=arbiter");
   }
 
   boolean isJob() {
-    return JOB.matcher(name).matches() || CLIENT_PROGRAM.matcher(command()).matches();
+    return JOB.matcher(name()).matches() || CLIENT_PROGRAM.matcher(command()).matches();
   }
 
-  boolean hasKey(String key) {
-    return fields(key).anyMatch(value -> !value.isEmptyList());
+  boolean hasPorts() {
+    return !service.ports().isEmpty();
+  }
+
+  boolean isBuilt() {
+    return service.keys().has("build");
   }
 
   /** Returns whether its image or the first word of its command has such a name. */
@@ -133,26 +136,17 @@ record DraftService(String name, Value definition) {
         .anyMatch(programs.asMatchPredicate());
   }
 
-  private Stream<Value> dependencyOn(DraftService other) {
-    return fields("depends_on").map(all -> all.entries().get(other.name)).filter(Objects::nonNull);
-  }
-
-  boolean awaitsEndOf(DraftService other) {
-    return dependencyOn(other)
-        .flatMap(DraftService::words)
-        .anyMatch("condition=service_completed_successfully"::equals);
-  }
-
   boolean uses(DraftService other) {
-    return dependencyOn(other).findAny().isPresent() || mentions(other);
+    return service.dependsOn(other.name()) || mentions(other);
   }
 
   /** Returns whether its settings name another service as a host. */
   boolean mentions(DraftService other) {
-    return !name.equals(other.name)
+    return !name().equals(other.name())
         && Stream.concat(
-                Stream.of(other.name),
-                other.fields("hostname", "container_name").map(Value::scalar))
+                Stream.of(other.name()),
+                Stream.of("hostname", "container_name")
+                    .flatMap(key -> other.service.text(key).stream()))
             .anyMatch(host -> has("(?<![\\w-])" + Pattern.quote(host) + "(?![\\w-])"));
   }
 }

@@ -32,8 +32,7 @@ record FollowUp(SimulatedFailure failure, TrialSimulator simulator, PrintWriter 
   int confirm(Confirming confirming, String environment, int tries)
       throws TrialException, IOException {
     say("simulated: " + confirming.failure().words().lines().findFirst().orElse(""));
-    ComposeTarget.of(failure.scenario().plan().target())
-        .ifPresent(compose -> compose.differences().forEach(this::say));
+    ComposeTarget.differences(failure.scenario().plan().target()).forEach(this::say);
     RunDirectory run = failure.run(simulator);
     simulator.close(); // Real nodes need its memory.
     List<String> obstacles = confirming.obstacles();

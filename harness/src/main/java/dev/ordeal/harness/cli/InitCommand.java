@@ -1,10 +1,10 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.ComposeFile;
-import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.environment.docker.ResolvedCompose;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -58,15 +57,15 @@ final class InitCommand implements Callable<Integer> {
     }
     Path file = compose == null ? usualFile() : compose;
     try {
-      Map<String, Value> services = new ComposeFile(List.of(file)).services();
+      Stack stack = ResolvedCompose.of(List.of(file)).stack();
       for (String node : nodes) {
-        if (!services.containsKey(node)) {
+        if (!stack.names().contains(node)) {
           throw new CommandFailure(
               ExitCode.BAD_ARGUMENTS,
-              file + ": " + Nearest.unknown("service", node, List.copyOf(services.keySet())));
+              file + ": " + Nearest.unknown("service", node, stack.names()));
         }
       }
-      TargetDraft draft = TargetDraft.of(services, nodes, Registry.load().targets());
+      TargetDraft draft = TargetDraft.of(stack, nodes, Registry.load().targets());
       String command = draft.command("explore", file, target);
       Files.writeString(target, draft.text(command), StandardOpenOption.CREATE_NEW);
       PrintWriter out = spec.commandLine().getOut();

@@ -129,9 +129,8 @@ final class RecheckCommand implements Callable<Integer> {
   private ScenarioFile read() {
     try {
       ScenarioFile file = ScenarioFile.read(path, classPath.registry());
-      ComposeTarget.of(file.scenario().plan().target())
-          .ifPresent(
-              compose -> compose.differences().forEach(spec.commandLine().getErr()::println));
+      ComposeTarget.differences(file.scenario().plan().target())
+          .forEach(spec.commandLine().getErr()::println);
       return file;
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);

@@ -215,9 +215,8 @@ final class ReplayCommand implements Callable<Integer> {
 
   private static String compared(Repetition again, TrialResult result) {
     StringBuilder text = new StringBuilder();
-    ComposeTarget.of(again.plan().target())
-        .ifPresent(
-            compose -> compose.differences().forEach(line -> text.append(line).append('\n')));
+    ComposeTarget.differences(again.plan().target())
+        .forEach(line -> text.append(line).append('\n'));
 
     if (again.trace().isPresent() && result.trace().isPresent()) {
       text.append(

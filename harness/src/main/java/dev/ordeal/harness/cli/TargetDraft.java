@@ -1,7 +1,7 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import java.io.IOException;
@@ -39,13 +39,10 @@ record TargetDraft(
    *
    * @param chosen the services that are nodes; empty if they must be guessed
    */
-  static TargetDraft of(Map<String, Value> services, List<String> chosen, List<Target> targets) {
-    List<DraftService> all =
-        services.entrySet().stream()
-            .map(each -> new DraftService(each.getKey(), each.getValue()))
-            .toList();
+  static TargetDraft of(Stack stack, List<String> chosen, List<Target> targets) {
+    List<DraftService> all = stack.services().stream().map(DraftService::new).toList();
     Optional<DraftApplication> application =
-        DraftApplication.in(all).filter(any -> chosen.isEmpty());
+        DraftApplication.in(stack, all).filter(any -> chosen.isEmpty());
     if (application.isPresent()) {
       DraftService entry = application.get().entry();
       return new TargetDraft(

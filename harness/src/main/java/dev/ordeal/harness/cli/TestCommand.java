@@ -179,7 +179,11 @@ final class TestCommand implements Callable<Integer> {
       ComposeTarget.of(plan.target())
           .ifPresent(
               compose ->
-                  compose.snapshot().notes().forEach(note -> notes.println("warning: " + note)));
+                  compose
+                      .simulation()
+                      .snapshot()
+                      .notes()
+                      .forEach(note -> notes.println("warning: " + note)));
       notes.flush();
       return TrialArguments.given(spec, "name") == null
           ? plan.change().name(plan.workload().name()).plan()
@@ -196,7 +200,7 @@ final class TestCommand implements Callable<Integer> {
           ResolvedCompose.of(ComposeFile.parse(TrialArguments.given(spec, "compose")));
       notes.println("looking for test commands in the images");
       notes.flush();
-      List<String> nodes = TestServices.usualNodes(compose.tree(), compose.imagesForDocker()::get);
+      List<String> nodes = TestServices.usualNodes(compose.stack(), compose.imagesForDocker()::get);
       if (anyGiven("services")) {
         return plan;
       }

@@ -365,7 +365,8 @@ public final class TrialSimulator implements AutoCloseable {
         text,
         Portable.of(ServicesTarget.clientsOf(plan.target())),
         Portable.of(plan.workload()),
-        ComposeTarget.of(plan.target()).map(ComposeTarget::snapshot).stream().toList(),
+        ComposeTarget.of(plan.target()).map(compose -> compose.simulation().snapshot()).stream()
+            .toList(),
         Secrets.known(),
         Inspection.NONE);
   }

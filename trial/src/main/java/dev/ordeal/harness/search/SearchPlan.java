@@ -75,7 +75,7 @@ public record SearchPlan(
   String subject() {
     return ComposeTarget.of(space.target())
         .filter(any -> name.equals(nameOf(space)))
-        .map(compose -> compose.snapshot().files())
+        .map(ComposeTarget::files)
         .orElse(name);
   }
 

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.target;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
@@ -35,10 +34,9 @@ public record TestSuite(
     return TargetAbilities.of(target).find(ServicesTarget.class).flatMap(ServicesTarget::suite);
   }
 
-  /** Changes a Compose configuration so that the tests' own container only waits for commands. */
-  public void makeIdle(JsonNode config) {
-    if (ownService.isPresent()
-        && config.path("services").path(ownService.get()) instanceof ObjectNode service) {
+  /** Changes the keys of a service so that the tests' own container only waits for commands. */
+  public void makeIdle(String name, ObjectNode service) {
+    if (ownService.equals(Optional.of(name))) {
       service.remove("command");
       service.putArray("entrypoint").add("sleep").add(Integer.toString(Integer.MAX_VALUE));
       service.putObject("healthcheck").put("disable", true);

@@ -181,8 +181,8 @@ class RecoveryCheckTests {
             """);
 
     assertThat(TestSuite.of(target).orElseThrow().ownService()).contains("e2e");
-    assertThat(ComposeTarget.of(target).orElseThrow().snapshot().digests())
-        .containsOnlyKeys("web", "mail", "e2e");
+    assertThat(ComposeTarget.of(target).orElseThrow().stack().names())
+        .containsOnly("web", "mail", "e2e");
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageCache;
+import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.linux.ContainerOptions;
 import dev.ordeal.simulator.linux.Mount;
@@ -89,7 +90,7 @@ record ComposeImages(Map<String, String> digests) {
    */
   String configHash(ComposeSystem system, String mountedFiles) {
     StringBuilder all = new StringBuilder(mountedFiles);
-    for (Replica replica : system.replicas()) {
+    for (Replica replica : system.stack().replicas()) {
       ContainerSpec spec = system.container(replica, this::of, new Volumes());
       List<String> mounts = spec.container().mounts().stream().map(Mount::path).toList();
       all.append(

@@ -4,6 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.container.ContainerSetting;
 import dev.ordeal.harness.environment.container.SettingsCheck;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.ComposeValues;
+import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.harness.stack.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +63,7 @@ final class ComposeKeys {
       return;
     }
     ObjectNode keys = service.keys().deepCopy();
-    keys.putArray("volumes").addAll(ComposeMounts.volumes(service.keys()));
+    keys.putArray("volumes").addAll(service.volumes().stream().map(VolumeMount::keys).toList());
     List<String> refused = new ArrayList<>(check.ofContainer(keys));
     Set<String> networks = ComposeNetworks.networks(service).keySet();
     networks.forEach(name -> refused.addAll(checkDefinition("networks", name)));

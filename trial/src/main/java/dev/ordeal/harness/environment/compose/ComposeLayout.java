@@ -1,7 +1,9 @@
 package dev.ordeal.harness.environment.compose;
 
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.report.NodeNames;
-import dev.ordeal.workload.settings.Nearest;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import java.util.Collection;
@@ -25,22 +27,17 @@ public record ComposeLayout(
     Map<String, Replica> others,
     List<String> serving,
     List<String> jobs) {
-  static ComposeLayout of(ComposeSystem system, Settings settings) {
-    List<String> all = system.services().stream().map(ComposeService::name).toList();
+  static ComposeLayout of(Stack stack, Settings settings) {
+    List<String> all = stack.names();
     for (Setting<String> setting :
         List.of(ComposeSettings.NODES, ComposeSettings.SERVING, ComposeSettings.JOBS)) {
       for (String service : ComposeSettings.names(settings, setting)) {
-        if (!all.contains(service)) {
-          throw new IllegalArgumentException(
-              settings.get(ComposeSettings.FILES)
-                  + ": "
-                  + Nearest.unknown("service", service, all));
-        }
+        stack.service(service, settings.get(ComposeSettings.FILES));
       }
     }
     List<String> jobs =
         Stream.concat(
-                system.awaited(ComposeService.Condition.SERVICE_COMPLETED_SUCCESSFULLY).stream(),
+                stack.jobs().stream(),
                 ComposeSettings.names(settings, ComposeSettings.JOBS).stream())
             .distinct()
             .toList();
@@ -48,7 +45,7 @@ public record ComposeLayout(
     Map<String, Replica> nodes = new LinkedHashMap<>();
     for (String service : chosen.isEmpty() ? all : chosen) {
       if (!jobs.contains(service)) {
-        system.replicas().stream()
+        stack.replicas().stream()
             .filter(replica -> replica.service().name().equals(service))
             .forEach(replica -> nodes.put("n" + (nodes.size() + 1), replica));
       } else if (!chosen.isEmpty()) {
@@ -57,7 +54,7 @@ public record ComposeLayout(
       }
     }
     Map<String, Replica> others = new LinkedHashMap<>();
-    system.replicas().stream()
+    stack.replicas().stream()
         .filter(replica -> !nodes.containsValue(replica))
         .forEach(replica -> others.put(replica.name(), replica));
     List<String> asked = ComposeSettings.names(settings, ComposeSettings.SERVING);

@@ -1,13 +1,16 @@
 package dev.ordeal.harness.environment.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.container.MountSource;
 import dev.ordeal.harness.environment.container.MountSource.Bound;
 import dev.ordeal.harness.environment.container.MountSource.InMemory;
 import dev.ordeal.harness.environment.container.MountSource.Named;
 import dev.ordeal.harness.environment.container.MountSource.Text;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.ComposeValues;
+import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.harness.stack.VolumeMount;
 import dev.ordeal.simulator.linux.Owner;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,8 +58,8 @@ record ComposeMounts(JsonNode config) {
                 }
               });
     }
-    for (JsonNode volume : volumes(service.keys())) {
-      mounts.put(MountSource.normal(volume.path("target").asText()), source(replica, volume));
+    for (VolumeMount volume : service.volumes()) {
+      mounts.put(MountSource.normal(volume.target()), source(replica, volume));
     }
     ComposeValues.texts(service.keys().path("tmpfs"))
         .forEach(
@@ -77,48 +80,24 @@ record ComposeMounts(JsonNode config) {
             && !Files.isRegularFile(bound.file()));
   }
 
-  /** Returns the entries of a service's {@code volumes}, in their long form. */
-  static List<JsonNode> volumes(JsonNode service) {
-    return service
-        .path("volumes")
-        .valueStream()
-        .map(entry -> entry.isTextual() ? longForm(entry.asText()) : entry)
-        .toList();
-  }
-
-  private static JsonNode longForm(String entry) {
-    String[] parts = entry.split(":", -1);
-    ObjectNode volume = JsonNodeFactory.instance.objectNode();
-    if (parts.length == 1 || parts[1].matches("r[ow]")) {
-      return volume.put("target", parts[0]);
-    }
-    List<String> options = parts.length > 2 ? List.of(parts[2].split(",", -1)) : List.of();
-    volume.putObject("volume").put("nocopy", options.contains("nocopy"));
-    return volume
-        .put("type", parts[0].startsWith("/") ? "bind" : "volume")
-        .put("source", parts[0])
-        .put("target", parts[1])
-        .put("read_only", options.contains("ro"));
-  }
-
-  private MountSource source(Replica replica, JsonNode volume) {
+  private MountSource source(Replica replica, VolumeMount volume) {
     ComposeService service = replica.service();
-    String type = volume.path("type").asText("volume");
-    String source = volume.path("source").asText("");
-    String target = volume.path("target").asText();
-    boolean readOnly = volume.path("read_only").asBoolean();
+    String type = volume.type();
+    String target = volume.target();
+    boolean readOnly = volume.isReadOnly();
     return switch (type) {
       case "tmpfs" ->
           new InMemory(
               (readOnly ? "ro" : "rw")
-                  + ComposeValues.mode(volume.at("/tmpfs/mode"))
+                  + ComposeValues.mode(volume.keys().at("/tmpfs/mode"))
                       .map(",mode=%o"::formatted)
                       .orElse(""));
-      case "bind" -> bound(service, source, target, readOnly);
+      case "bind" -> bound(service, volume.hostPath().orElse(""), target, readOnly);
       case "volume" ->
-          source.isEmpty()
-              ? MountSource.anonymous(replica.name(), target, readOnly)
-              : named(service, source, target, readOnly);
+          volume
+              .volume()
+              .map(name -> named(service, name, target, readOnly))
+              .orElseGet(() -> MountSource.anonymous(replica.name(), target, readOnly));
       default ->
           throw new NotSimulatedException(service.name(), "a volume of 'type: " + type + "'");
     };
@@ -144,14 +123,12 @@ record ComposeMounts(JsonNode config) {
   }
 
   private int containersWith(String volume) {
-    return config
-        .path("services")
-        .propertyStream()
+    return Stack.of(config).services().stream()
         .filter(
             service ->
-                volumes(service.getValue()).stream()
-                    .anyMatch(each -> each.path("source").asText().equals(volume)))
-        .mapToInt(service -> new ComposeService(service.getKey(), service.getValue()).replicas())
+                service.volumes().stream()
+                    .anyMatch(each -> each.volume().equals(Optional.of(volume))))
+        .mapToInt(ComposeService::replicas)
         .sum();
   }
 

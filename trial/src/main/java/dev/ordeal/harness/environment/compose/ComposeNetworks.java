@@ -2,6 +2,9 @@ package dev.ordeal.harness.environment.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.ComposeValues;
+import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.simulator.net.Attachment;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,16 +1,16 @@
 package dev.ordeal.harness.environment.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.ContainerTarget;
-import dev.ordeal.harness.environment.container.MountSource;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
@@ -29,7 +29,6 @@ import dev.ordeal.harness.world.Service;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.report.NodeNames;
 import dev.ordeal.workload.Client;
-import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +40,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -65,30 +63,19 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   private final Target clients;
   private final Settings given;
-  private final Settings own;
-  private final ComposeSnapshot snapshot;
-  private final ComposeSystem system;
+  private final Stack stack;
+  private final SimulatedStack simulated;
   private final ComposeLayout layout;
-  private final ComposeImages images;
+
   private final List<Port> ports;
   private final Optional<TestSuite> suite;
-
-  /** The system as it starts, with the container of its tests idle. */
-  private final ComposeSystem started;
 
   private ComposeTarget(Target clients, Settings given) {
     this.clients = clients;
     this.given = given;
-    snapshot = read(clients, given);
-    system = snapshot.system();
-    layout = ComposeLayout.of(system, given);
-    ComposeImages ofFile = new ComposeImages(snapshot.digests());
-    images =
-        ChosenImage.name(given)
-            .map(
-                image ->
-                    ofFile.replacing(servingReplicas(), image, snapshot.otherImages().get(image)))
-            .orElse(ofFile);
+    simulated = new SimulatedStack(SimulatedStack.read(clients, given), given);
+    stack = Stack.of(simulated.snapshot().tree());
+    layout = ComposeLayout.of(stack, given);
     suite =
         ComposeSettings.given(given, ComposeSettings.TESTS)
             .map(value -> suiteChoice().read(value, layout.jobs()));
@@ -96,25 +83,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
       throw new IllegalArgumentException(
           "tests take the place of a target's clients: leave out --target");
     }
-    started =
-        suite
-            .map(
-                tests -> {
-                  JsonNode config = snapshot.tree();
-                  tests.makeIdle(config);
-                  return ComposeSystem.of(config);
-                })
-            .orElse(system);
-    String upgrade =
-        ComposeSettings.given(given, UPGRADE_TO)
-            .map(
-                image ->
-                    ",upgrade-to@" + ComposeImages.shortened(snapshot.otherImages().get(image)))
-            .orElse("");
-    own =
-        given
-            .with(ComposeSettings.IMAGES, images.text() + upgrade)
-            .with(ComposeSettings.CONFIG, images.configHash(system, snapshot.mountedFiles()));
+
     ports =
         joining(clients).ports().stream().filter(port -> port.role() == Port.Role.CLIENT).toList();
   }
@@ -128,44 +97,6 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
       return TargetAbilities.of(clients).joining();
     } catch (NoClassDefFoundError e) {
       throw new IllegalArgumentException(refusal.orElseThrow(() -> e), e);
-    }
-  }
-
-  private static ComposeSnapshot read(Target clients, Settings given) {
-    String files = given.get(ComposeSettings.FILES);
-    if (clients.messageProgram().isPresent() || TargetAbilities.of(clients).has(RoleTarget.class)) {
-      throw new IllegalArgumentException(
-          "target " + clients.name() + " has no client for the services of a Compose file");
-    }
-    try {
-      return ComposeSnapshot.of(
-          files,
-          Stream.of(ChosenImage.SETTING, UPGRADE_TO)
-              .flatMap(image -> ComposeSettings.given(given, image).stream())
-              .toList());
-    } catch (NotSimulatedException e) {
-      String target =
-          TestCommandsTarget.isIn(clients) ? "" : " --target " + Shell.quoted(clients.name());
-      String rest =
-          e.services().isEmpty()
-              ? ""
-              : "; this simulates the rest: "
-                  + Shell.ordeal(
-                      "test",
-                      "--on",
-                      "sim",
-                      "--compose",
-                      ComposeFile.parse(files).without(e.services()).toString())
-                  + target;
-      throw new IllegalArgumentException(
-          "%s cannot be simulated: %s%s; this runs it on Docker: %s%s"
-              .formatted(
-                  files,
-                  e.getMessage(),
-                  rest,
-                  Shell.ordeal("test", "--on", "docker", "--compose", files),
-                  target),
-          e);
     }
   }
 
@@ -189,6 +120,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   }
 
   private static ComposeTarget create(Target clients, Settings merged) {
+    if (clients.messageProgram().isPresent() || TargetAbilities.of(clients).has(RoleTarget.class)) {
+      throw new IllegalArgumentException(
+          "target " + clients.name() + " has no client for the services of a Compose file");
+    }
     Map<String, Object> ofClients = ComposeSettings.ofClients(merged);
     Settings own = ComposeSettings.own(merged);
     return new ComposeTarget(
@@ -197,13 +132,17 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
             .map(
                 tests ->
                     own.with(
-                        ComposeSettings.FILES, SuiteChoice.filesFor(tests, read(clients, own))))
+                        ComposeSettings.FILES,
+                        SuiteChoice.filesFor(
+                            tests,
+                            own.get(ComposeSettings.FILES),
+                            Stack.of(SimulatedStack.read(clients, own).tree()))))
             .orElse(own));
   }
 
   @Override
   public Settings settings() {
-    return ComposeSettings.merged(own, clients.settings());
+    return ComposeSettings.merged(simulated.recorded(), clients.settings());
   }
 
   @Override
@@ -221,65 +160,34 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     return withClients(TargetAbilities.of(clients).joining());
   }
 
-  public ComposeSnapshot snapshot() {
-    return snapshot;
+  public SimulatedStack simulation() {
+    return simulated;
+  }
+
+  public Stack stack() {
+    return stack;
+  }
+
+  /** Returns its files as the user has named them. */
+  public String files() {
+    return given.get(ComposeSettings.FILES);
+  }
+
+  /** Says how any target differs from what its scenario or run has recorded. */
+  public static List<String> differences(Target target) {
+    return of(target).map(compose -> compose.simulated.differences()).orElse(List.of());
   }
 
   public ComposeLayout layout() {
     return layout;
   }
 
-  public ComposeNetworks networks() {
-    return system.networks();
-  }
-
   /** Says which container each node is, and what the simulation leaves out. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(List.of(layout.inWords()));
     suite.map(TestSuite::note).ifPresent(notes::add);
-    notes.addAll(snapshot.notes());
-    List<String> inMemory =
-        system.paths(layout.nodes().values(), images::of, MountSource.InMemory.class::isInstance);
-    if (!inMemory.isEmpty()) {
-      notes.add(
-          "a restart empties each tmpfs (%s), so the system is not to blame for data lost there"
-              .formatted(String.join(", ", inMemory)));
-    }
-    if (upgradeTo().isPresent()) {
-      notes.add(
-          "an upgrade keeps only %s, so the system is not to blame for data lost elsewhere"
-              .formatted(
-                  String.join(
-                      ", ",
-                      system.paths(
-                          layout.nodes().values(), images::of, ComposeMounts::keepsData))));
-    }
+    notes.addAll(simulated.notes());
     return notes;
-  }
-
-  /**
-   * Says how the system differs from what the scenario or run has recorded, from which this target
-   * was read.
-   */
-  public List<String> differences() {
-    Function<Setting<String>, Stream<String>> changed =
-        setting ->
-            ComposeSettings.given(given, setting)
-                .filter(recorded -> !recorded.equals(own.get(setting)))
-                .stream();
-    return Stream.concat(
-            changed
-                .apply(ComposeSettings.IMAGES)
-                .map(
-                    recorded ->
-                        "NOT the same images as recorded: %s then, and %s now"
-                            .formatted(recorded, own.get(ComposeSettings.IMAGES))),
-            changed
-                .apply(ComposeSettings.CONFIG)
-                .map(
-                    any ->
-                        "NOT the same configuration as recorded: a command, a variable, a mounted file or another setting of a service differs"))
-        .toList();
   }
 
   /** Tells Docker the file and the nodes of a target that was made for the simulation. */
@@ -294,23 +202,20 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   public Map<String, Object> options(Collection<String> nodes) {
     return Map.of(
         DockerEnvironment.COMPOSE,
-        snapshot.files(),
+        files(),
         DockerEnvironment.SERVICES,
         String.join(",", layout.group(nodes, ComposeService::name).keySet()));
-  }
-
-  private List<Replica> servingReplicas() {
-    return layout.serving().stream().map(layout.nodes()::get).toList();
   }
 
   // ---- its nodes
 
   @Override
   public ContainerSpec container(NodeView view, Volumes volumes) {
-    return started.container(
-        started.replicas().get(system.replicas().indexOf(layout.all().get(view.node()))),
-        images::of,
-        volumes);
+    Replica replica = layout.all().get(view.node());
+    ObjectNode keys = replica.service().keys().deepCopy();
+    suite.ifPresent(tests -> tests.makeIdle(replica.service().name(), keys));
+    return simulated.container(
+        new Replica(new ComposeService(replica.service().name(), keys), replica.number()), volumes);
   }
 
   @Override
@@ -336,9 +241,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   public NodeNames shownNames() {
     boolean isCluster =
         suite.isEmpty() && layout.group(layout.nodes().keySet(), ComposeService::kind).size() == 1;
-    return isCluster || NODE.matcher(snapshot.tree().toString()).find()
-        ? NodeNames.NONE
-        : layout.names();
+    return isCluster || NODE.matcher(stack.toString()).find() ? NodeNames.NONE : layout.names();
   }
 
   @Override
@@ -358,7 +261,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
                   nodes,
                   !kinds.get(service.kind()).equals(nodes),
                   service.restartPolicy().afterSuccess(),
-                  !service.keys().path("networks").findValues("ipv4_address").isEmpty());
+                  service.hasFixedAddress());
             })
         .toList();
   }
@@ -370,11 +273,12 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   /** Returns the command with which the user can run the ordinary tests. */
   public String suiteOnDocker() {
-    return suiteChoice().onDocker(own.get(ComposeSettings.TESTS), suite.orElseThrow());
+    return suiteChoice().onDocker(given.get(ComposeSettings.TESTS), suite.orElseThrow());
   }
 
   SuiteChoice suiteChoice() {
-    return new SuiteChoice(ComposeFile.parse(snapshot.files()), system, images);
+    return new SuiteChoice(
+        ComposeFile.parse(files()), stack, service -> simulated.image(service).config());
   }
 
   @Override
@@ -425,7 +329,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
             .map(NodePortsTarget::nodePorts)
             .orElse(Map.of());
     // A service may have the name of another node; the name then means the service.
-    boolean byNode = named.containsKey(host) && !snapshot.digests().containsKey(host);
+    boolean byNode = named.containsKey(host) && !stack.names().contains(host);
     String name = byNode ? host : layout.all().get(host).service().name();
     return ports.stream()
         .map(
@@ -439,10 +343,12 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   /** Adds the time that Compose may spend waiting for health checks. */
   @Override
   public Duration startLimit() {
-    List<String> awaited = system.awaited(ComposeService.Condition.SERVICE_HEALTHY);
-    return system.services().stream()
+    List<String> awaited = stack.awaited(ComposeService.Condition.SERVICE_HEALTHY);
+    return stack.services().stream()
         .filter(service -> awaited.contains(service.name()))
-        .flatMap(service -> service.health().appliedTo(images.of(service.name()).config()).stream())
+        .flatMap(
+            service ->
+                service.health().appliedTo(simulated.image(service.name()).config()).stream())
         .map(ImageConfig.HealthCheck::interval)
         .reduce(clients.startLimit(), Duration::plus);
   }
@@ -462,27 +368,14 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   @Override
   public Optional<String> upgradeRefusal() {
-    return upgraded().flatMap(ComposeTarget::of).stream()
-        .flatMap(
-            next ->
-                servingReplicas().stream()
-                    .filter(
-                        replica ->
-                            !next.images
-                                .digests()
-                                .get(replica.service().name())
-                                .equals(images.digests().get(replica.service().name()))))
-        .filter(
-            replica ->
-                !ports.isEmpty()
-                    && system
-                        .paths(List.of(replica), images::of, ComposeMounts::keepsData)
-                        .isEmpty())
-        .findFirst()
-        .map(
-            replica ->
+    return ports.isEmpty()
+        ? Optional.empty()
+        : upgraded()
+            .flatMap(ComposeTarget::of)
+            .flatMap(next -> simulated.losingData(next.simulated))
+            .map(
                 "an upgrade replaces the containers, so service %s would lose its data: give it a volume"
-                    .formatted(replica.service().name()));
+                    ::formatted);
   }
 
   @Override
@@ -504,7 +397,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   @Override
   public String description() {
-    return "the services of " + snapshot.files();
+    return "the services of " + files();
   }
 
   @Override
@@ -560,10 +453,5 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   @Override
   public Optional<String> refusal(Fault fault) {
     return clients.refusal(fault);
-  }
-
-  /** Returns the images of its services. */
-  public List<CachedImage> images() {
-    return images.digests().keySet().stream().map(images::of).toList();
   }
 }

@@ -1,6 +1,8 @@
 package dev.ordeal.harness.environment.compose;
 
 import dev.ordeal.harness.environment.docker.TestServices;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
@@ -33,8 +35,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
     if (TestCommandsTarget.isIn(target)
         && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()
         && target.suite().isEmpty()
-        && !TestServices.anyIn(
-            target.snapshot().tree(), new ComposeImages(target.snapshot().digests())::of)) {
+        && TestServices.in(target.stack(), target.simulation()::image).isEmpty()) {
       return decide(
           (ComposeTarget) target.with(Map.of(ComposeTarget.TESTS, target.suiteChoice().guess())),
           date,

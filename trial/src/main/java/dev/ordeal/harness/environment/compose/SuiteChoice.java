@@ -1,35 +1,22 @@
 package dev.ordeal.harness.environment.compose;
 
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.docker.ComposeFile;
+import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.report.secret.Secrets;
-import dev.ordeal.workload.settings.Nearest;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the tests in a Compose file, and reads the setting {@code tests}. */
-public record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages images) {
+record SuiteChoice(ComposeFile file, Stack stack, Function<String, ImageConfig> images) {
   static final String HEALTH_CHECKS = "health-checks";
-
-  /** Only the last word counts, since test-db and test-migrations are not tests. */
-  private static final Pattern NAME =
-      Pattern.compile(
-          "(.*[-_.])?((smoke)?tests?|tester|test[-_]?runner|e2e|smoke|specs?|sut|pytest|cypress|playwright|newman)");
-
-  private static final Pattern PREPARES = Pattern.compile("migrat|seed|setup|init|fixture");
-
-  public static boolean isNameOfTests(String service) {
-    String name = service.toLowerCase(Locale.ROOT);
-    return NAME.matcher(name).matches() && !PREPARES.matcher(name).find();
-  }
 
   /**
    * Returns the value of the setting for a file without test commands.
@@ -37,63 +24,41 @@ public record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages 
    * @throws IllegalArgumentException with one line, if the user must choose
    */
   String guess() {
-    List<String> active = likeTests(system.services());
-    List<String> found = active.isEmpty() ? likeTests(ofAllProfiles(file)) : active;
+    List<String> active = stack.tests();
+    List<String> found = active.isEmpty() ? ofAllProfiles(file).tests() : active;
     if (found.size() > 1) {
       throw new IllegalArgumentException(
           "the services %s all look like tests: choose one, as in --set tests=%s"
               .formatted(String.join(", ", found), found.get(0)));
     }
-    if (found.isEmpty() && healthChecks(system.services().stream()).isEmpty()) {
+    if (found.isEmpty() && healthChecks(stack.services().stream()).isEmpty()) {
       throw new NoTestsException(
-          system.services().stream()
-              .filter(each -> !isAwaited(each, system.services()))
+          stack.services().stream()
+              .filter(each -> !stack.hasDependents(each.name()))
               .findFirst()
-              .orElse(system.services().get(0))
+              .orElse(stack.services().get(0))
               .name());
     }
     return found.isEmpty() ? HEALTH_CHECKS : found.get(0);
   }
 
   /** Returns the files, with the service of the setting turned on if its profile is off. */
-  static String filesFor(String value, ComposeSnapshot snapshot) {
+  static String filesFor(String value, String files, Stack stack) {
     String name = value.split(":", 2)[0].strip();
-    return value.equals(HEALTH_CHECKS) || snapshot.digests().containsKey(name)
-        ? snapshot.files()
-        : ComposeFile.parse(snapshot.files()).with(name).toString();
+    return value.equals(HEALTH_CHECKS) || stack.names().contains(name)
+        ? files
+        : ComposeFile.parse(files).with(name).toString();
   }
 
-  private static List<ComposeService> ofAllProfiles(ComposeFile file) {
+  private static Stack ofAllProfiles(ComposeFile file) {
     try {
-      return file.ofAllProfiles().entrySet().stream()
-          .map(each -> new ComposeService(each.getKey(), each.getValue()))
-          .toList();
+      return file.ofAllProfiles();
     } catch (EnvironmentException e) {
       throw new IllegalArgumentException(
           "cannot look for tests in all profiles, so name them with --set tests=SERVICE or tests=%s: %s"
               .formatted(HEALTH_CHECKS, e.getMessage()),
           e);
     }
-  }
-
-  private static List<String> likeTests(List<ComposeService> all) {
-    return all.stream()
-        .filter(each -> looksLikeTests(each, all))
-        .map(ComposeService::name)
-        .toList();
-  }
-
-  private static boolean looksLikeTests(ComposeService service, List<ComposeService> all) {
-    return isNameOfTests(service.name())
-        && !isAwaited(service, all)
-        && !service.restartPolicy().afterSuccess()
-        && service.keys().path("ports").isEmpty();
-  }
-
-  private static boolean isAwaited(ComposeService service, List<ComposeService> all) {
-    return all.stream()
-        .flatMap(other -> other.dependencies().stream())
-        .anyMatch(each -> each.service().equals(service.name()));
   }
 
   /**
@@ -104,7 +69,7 @@ public record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages 
   TestSuite read(String value, List<String> jobs) {
     if (value.equals(HEALTH_CHECKS)) {
       List<TestSuite.Check> checks =
-          healthChecks(system.services().stream().filter(each -> !jobs.contains(each.name())));
+          healthChecks(stack.services().stream().filter(each -> !jobs.contains(each.name())));
       if (checks.isEmpty()) {
         throw new IllegalArgumentException(
             "tests: no running service has a health check or a published port; give SERVICE or 'SERVICE: COMMAND'");
@@ -122,26 +87,17 @@ public record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages 
     }
     String[] parts = value.split(":", 2);
     String name = parts[0].strip();
-    ComposeService service =
-        system.services().stream()
-            .filter(each -> each.name().equals(name))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "tests: "
-                            + Nearest.unknown(
-                                "service",
-                                name,
-                                system.services().stream().map(ComposeService::name).toList())));
-    if (parts.length == 2 ? parts[1].isBlank() : isAwaited(service, system.services())) {
+    ComposeService service = stack.service(name, "tests");
+    if (parts.length == 2 ? parts[1].isBlank() : stack.hasDependents(name)) {
       throw new IllegalArgumentException(
           "tests: expected a service that no other depends on, or '%s: COMMAND', found '%s'"
               .formatted(name, value));
     }
-    boolean isOwn = parts.length == 1 || looksLikeTests(service, system.services());
+    boolean isOwn = parts.length == 1 || stack.tests().contains(name);
     List<String> words =
-        parts.length == 2 ? List.of("sh", "-c", parts[1].strip()) : spec(service).command();
+        parts.length == 2
+            ? List.of("sh", "-c", parts[1].strip())
+            : images.apply(name).commandLine(service.entryPoint(), service.command());
     return new TestSuite(
         List.of(new TestSuite.Command(name, words)),
         Optional.of(name).filter(any -> isOwn),
@@ -181,12 +137,8 @@ public record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages 
                     Stream.of(service.publishedPorts())
                         .filter(ports -> !ports.isEmpty())
                         .map(ports -> new TestSuite.OpenPort(service.name(), ports)),
-                    spec(service).healthCheck().stream()
+                    service.health().appliedTo(images.apply(service.name())).stream()
                         .map(check -> new TestSuite.Command(service.name(), check.command()))))
         .toList();
-  }
-
-  private ContainerSpec spec(ComposeService service) {
-    return system.container(new Replica(service, 1), images::of, new Volumes());
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Turns a Compose file into a target for the simulation. {@code ComposeSnapshot} asks Compose and
- * the engine, {@code ComposeSystem} understands the answer, and {@code ComposeTarget} chooses the
- * nodes.
+ * Turns a stack into a target. {@code ComposeTarget} chooses its nodes and tests. For the
+ * simulator, {@code ComposeSnapshot} asks Compose and the engine, and {@code SimulatedStack}
+ * describes the containers.
  *
  * <p>This package is internal.
  */

@@ -2,6 +2,8 @@ package dev.ordeal.harness.environment.container;
 
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.harness.stack.HealthOverride;
+import dev.ordeal.harness.stack.RestartPolicy;
 import dev.ordeal.simulator.linux.Container;
 import dev.ordeal.simulator.linux.ContainerOptions;
 import dev.ordeal.simulator.linux.Exec;
@@ -26,7 +28,6 @@ public final class ContainerDefinition {
   private final CachedImage image;
   private final Map<String, String> variables;
   private final Map<String, MountSource> mounts = new TreeMap<>();
-  private List<String> entryPoint;
   private List<String> command;
   private Optional<ImageConfig.HealthCheck> healthCheck;
   private Optional<String> user = Optional.empty();
@@ -43,18 +44,14 @@ public final class ContainerDefinition {
     this.image = image;
     ImageConfig config = image.config();
     variables = new TreeMap<>(config.variables());
-    entryPoint = config.entryPoint();
-    command = config.command();
+    command = config.commandLine(Optional.empty(), List.of());
     healthCheck = config.healthCheck();
     config.volumes().forEach(path -> mount(path, MountSource.anonymous(name, path, false)));
   }
 
   /** An entry point also discards the image's command, unless it is an empty list. */
   public ContainerDefinition command(Optional<List<String>> ownEntryPoint, List<String> own) {
-    if (!own.isEmpty() || !ownEntryPoint.orElse(List.of()).isEmpty()) {
-      command = own;
-    }
-    entryPoint = ownEntryPoint.orElse(entryPoint);
+    command = image.config().commandLine(ownEntryPoint, own);
     return this;
   }
 
@@ -157,8 +154,7 @@ public final class ContainerDefinition {
    */
   public ContainerSpec spec(
       Volumes volumes, Attachment network, RestartPolicy restart, List<Exec> startHooks) {
-    List<String> words = new ArrayList<>(entryPoint.equals(List.of("")) ? List.of() : entryPoint);
-    words.addAll(command);
+    List<String> words = new ArrayList<>(command);
     if (words.isEmpty()) {
       throw new IllegalArgumentException(
           "container " + name + " needs a command, since its image has none");

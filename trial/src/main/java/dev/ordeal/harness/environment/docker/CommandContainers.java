@@ -40,9 +40,10 @@ final class CommandContainers implements AutoCloseable {
    * by themselves.
    */
   void prepare(ComposeConfig config) throws EnvironmentException {
-    suite.ifPresent(tests -> tests.makeIdle(config.root()));
+
     for (Map.Entry<String, ObjectNode> each : config.services().entrySet()) {
       ObjectNode service = each.getValue();
+      suite.ifPresent(tests -> tests.makeIdle(each.getKey(), service));
       try {
         service
             .withArrayProperty("volumes")

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.report.secret.Secrets;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
@@ -75,10 +76,9 @@ record ComposeConfig(ObjectNode root) {
     while (!open.isEmpty()) {
       String name = open.remove();
       if (needed.add(name)) {
-        for (String key : List.of("depends_on", "links", "volumes_from")) {
-          texts(root.path("services").path(name).path(key))
-              .forEach(other -> open.add(serviceIn(other.replaceFirst("=$", ""))));
-        }
+        new ComposeService(name, root.path("services").path(name))
+            .dependencies()
+            .forEach(other -> open.add(other.service()));
       }
     }
     return needed;

@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.file.ComposeLimits;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
@@ -83,15 +84,16 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
         files, leftOut, Stream.concat(added.stream(), Stream.of(service)).toList());
   }
 
-  /** Returns the keys of the services of all profiles, unless they are left out. */
-  public Map<String, ObjectNode> ofAllProfiles() throws EnvironmentException {
+  /** Returns the services of all profiles, unless they are left out. */
+  public Stack ofAllProfiles() throws EnvironmentException {
     Value config = read("ordeal", true);
-    return ComposeConfig.of(
-            config,
-            config.entries().get("services").entries().keySet().stream()
-                .filter(name -> !leftOut.contains(name))
-                .toList())
-        .services();
+    return Stack.of(
+        ComposeConfig.of(
+                config,
+                config.entries().get("services").entries().keySet().stream()
+                    .filter(name -> !leftOut.contains(name))
+                    .toList())
+            .root());
   }
 
   /** Returns a copy that leaves these services out too. */
@@ -213,16 +215,6 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
     } catch (IOException reportedByCompose) {
       return "";
     }
-  }
-
-  /** Returns how many containers a service of {@link #services} has. */
-  static int replicas(Value service) {
-    Map<String, Value> fields = service.entries();
-    return Optional.ofNullable(fields.get("deploy"))
-        .map(deploy -> deploy.entries().get("replicas"))
-        .or(() -> Optional.ofNullable(fields.get("scale")))
-        .map(number -> Integer.parseInt(number.scalar()))
-        .orElse(1);
   }
 
   /** Returns what Compose would start as this project. */

@@ -7,13 +7,13 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.stack.ComposeValues;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.workload.settings.Nearest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,17 +124,15 @@ final class ComposeServices {
   }
 
   private int countIn(ComposeFile compose) throws EnvironmentException {
-    Map<String, Value> all = compose.services();
-    active = all.keySet();
-    int count = 0;
-    for (String service : services.isEmpty() ? all.keySet() : services) {
-      if (!all.containsKey(service)) {
-        throw EnvironmentException.refusal(
-            compose + ": " + Nearest.unknown("service", service, List.copyOf(all.keySet())));
-      }
-      count += ComposeFile.replicas(all.get(service));
+    ResolvedCompose resolved = ResolvedCompose.of(compose);
+    active = ComposeValues.entries(resolved.tree().path("services")).keySet();
+    Stack stack = resolved.stack();
+    try {
+      return (services.isEmpty() ? stack.names() : services)
+          .stream().mapToInt(name -> stack.service(name, compose.toString()).replicas()).sum();
+    } catch (IllegalArgumentException e) {
+      throw EnvironmentException.refusal(e.getMessage(), e);
     }
-    return count;
   }
 
   private List<ContainerState> joined() throws EnvironmentException {

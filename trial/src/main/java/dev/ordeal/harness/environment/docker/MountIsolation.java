@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.stack.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,33 +73,19 @@ final class MountIsolation {
     }
   }
 
-  /**
-   * The option {@code Z} counts as writing: it relabels the files, and locks other containers out.
-   */
   private void mount(String user, ArrayNode mounts, int index) {
-    if (mounts.get(index) instanceof ObjectNode mount) {
-      String type = mount.path("type").asText();
-      String source = mount.path("source").asText();
-      if (type.equals("bind")) {
-        boolean writes =
-            !mount.path("read_only").asBoolean() || mount.at("/bind/selinux").asText().equals("Z");
-        bind(user, source, writes, copy -> mount.put("source", copy));
-      } else if (type.equals("volume") && !source.isEmpty()) {
-        usedVolumes.add(source);
-      }
-      return;
-    }
-    String text = mounts.get(index).asText();
-    String[] parts = text.split(":", -1);
-    if (parts.length > 1 && text.startsWith("/")) {
-      List<String> options = List.of(parts[parts.length - 1].split(",", -1));
+    JsonNode entry = mounts.get(index);
+    VolumeMount mount = VolumeMount.of(entry);
+    mount.volume().ifPresent(usedVolumes::add);
+    if (mount.hostPath().isPresent()) {
+      String source = mount.hostPath().get();
       bind(
           user,
-          parts[0],
-          !options.contains("ro") || options.contains("Z"),
-          copy -> mounts.set(index, copy + text.substring(parts[0].length())));
-    } else if (parts.length > 1) {
-      usedVolumes.add(parts[0]);
+          source,
+          mount.changesFiles(),
+          entry instanceof ObjectNode keys
+              ? copy -> keys.put("source", copy)
+              : copy -> mounts.set(index, copy + entry.asText().substring(source.length())));
     }
   }
 

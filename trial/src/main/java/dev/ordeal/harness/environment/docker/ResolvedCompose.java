@@ -11,6 +11,7 @@ import dev.ordeal.harness.environment.image.ImageName;
 import dev.ordeal.harness.environment.image.SavedArchives;
 import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.history.text.Sha256;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -59,6 +60,10 @@ public final class ResolvedCompose {
    */
   public ObjectNode tree() {
     return (ObjectNode) unescaped(config.root());
+  }
+
+  public Stack stack() {
+    return Stack.of(tree());
   }
 
   /** The same, with a {@code content} for each config and secret that comes from a variable. */

@@ -2,16 +2,15 @@ package dev.ordeal.harness.environment.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.harness.stack.PortMapping;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ final class ServiceIsolation {
   private static final String HOST = "host";
 
   private static final String CONTAINER = "container:";
-  private static final Pattern PORT = Pattern.compile("(?:(?:.*:)?([\\d-]*):)?([\\d-]+)(?:/\\w+)?");
+
   private static final Pattern ADVERTISED =
       Pattern.compile("(?i)(?:advertis|announce)[\\w.-]*[= ]+((?:, +|\\S)+)");
   private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+):(\\d+)");
@@ -186,11 +185,9 @@ final class ServiceIsolation {
     service.remove("ports");
     Set<String> exposed = new TreeSet<>(take(service, "expose"));
     for (JsonNode port : ports) {
-      Matcher text = PORT.matcher(port.asText());
-      boolean isText = text.matches();
-      String published =
-          isText ? Objects.toString(text.group(1), "") : port.path("published").asText();
-      exposed.add(isText ? text.group(2) : port.path("target").asText());
+      PortMapping mapping = PortMapping.of(port);
+      String published = mapping.published().orElse("");
+      exposed.add(mapping.target());
       if (!published.isEmpty() && sharing.allows(published)) {
         service.withArrayProperty("ports").add(port);
       } else if (isNode && advertises(name, service, published)) {

@@ -1,12 +1,13 @@
 package dev.ordeal.harness.environment.docker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.image.CachedImage;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.harness.stack.VolumeMount;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -17,41 +18,31 @@ public final class TestServices {
 
   private TestServices() {}
 
-  /** Returns whether a service of a {@link ResolvedCompose#tree} has test commands. */
-  public static boolean anyIn(JsonNode tree, Function<String, CachedImage> images) {
-    JsonNode services = tree.path("services");
-    return services
-        .propertyStream()
-        .map(Map.Entry::getKey)
-        .anyMatch(
-            name -> !isJob(name, services) && hasCommands(services.path(name), images.apply(name)));
+  /** Returns the services that have test commands, without jobs. */
+  public static List<String> in(Stack stack, Function<String, CachedImage> images) {
+    return stack.services().stream()
+        .filter(
+            each ->
+                !stack.jobs().contains(each.name()) && hasCommands(each, images.apply(each.name())))
+        .map(ComposeService::name)
+        .toList();
   }
 
-  private static boolean hasCommands(JsonNode service, CachedImage image) {
+  private static boolean hasCommands(ComposeService service, CachedImage image) {
     return image.files().attributes().keySet().stream().anyMatch(COMMAND.asMatchPredicate())
-        || service.path("volumes").valueStream().anyMatch(TestServices::bringsCommands);
+        || service.volumes().stream().anyMatch(TestServices::bringsCommands);
   }
 
   /**
    * Returns the services without test commands, or all if each has some; never a job that another
    * service waits for.
    *
-   * @param tree of a {@link ResolvedCompose}
    * @throws IllegalArgumentException with one line, if no service has test commands
    */
-  public static List<String> usualNodes(JsonNode tree, Function<String, CachedImage> images) {
-    JsonNode services = tree.path("services");
+  public static List<String> usualNodes(Stack stack, Function<String, CachedImage> images) {
     List<String> lasting =
-        services
-            .propertyStream()
-            .map(Map.Entry::getKey)
-            .sorted()
-            .filter(name -> !isJob(name, services))
-            .toList();
-    List<String> withCommands =
-        lasting.stream()
-            .filter(name -> hasCommands(services.path(name), images.apply(name)))
-            .toList();
+        stack.names().stream().filter(name -> !stack.jobs().contains(name)).toList();
+    List<String> withCommands = in(stack, images);
     List<String> others = lasting.stream().filter(name -> !withCommands.contains(name)).toList();
     if (withCommands.isEmpty()) {
       throw new IllegalArgumentException(
@@ -62,20 +53,15 @@ public final class TestServices {
     return others.isEmpty() ? lasting : others;
   }
 
-  private static boolean isJob(String name, JsonNode services) {
-    return services
-        .valueStream()
-        .map(other -> other.path("depends_on").path(name).path("condition").asText())
-        .anyMatch("service_completed_successfully"::equals);
-  }
-
-  private static boolean bringsCommands(JsonNode mount) {
-    String[] parts = (mount.asText() + ":").split(":", -1);
-    Path source = Path.of(mount.path("source").asText(parts[0]));
-    Path target = Path.of(mount.path("target").asText(parts[1]));
+  private static boolean bringsCommands(VolumeMount mount) {
+    Path target = Path.of(mount.target());
     return target.startsWith(TEMPLATES)
         || (TEMPLATES.startsWith(target)
-            && source.isAbsolute()
-            && Files.isDirectory(source.resolve(target.relativize(TEMPLATES))));
+            && mount
+                .hostPath()
+                .filter(
+                    source ->
+                        Files.isDirectory(Path.of(source).resolve(target.relativize(TEMPLATES))))
+                .isPresent());
   }
 }

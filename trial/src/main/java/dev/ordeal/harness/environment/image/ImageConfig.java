@@ -78,6 +78,16 @@ public record ImageConfig(
         Collections.unmodifiableMap(labels));
   }
 
+  /** Returns what a container runs. An entry point of its own also discards the image's command. */
+  public List<String> commandLine(Optional<List<String>> ownEntryPoint, List<String> own) {
+    boolean inherits = own.isEmpty() && ownEntryPoint.orElse(List.of()).isEmpty();
+    List<String> first = ownEntryPoint.orElse(entryPoint);
+    return Stream.concat(
+            first.equals(List.of("")) ? Stream.empty() : first.stream(),
+            (inherits ? command : own).stream())
+        .toList();
+  }
+
   private static Optional<HealthCheck> healthCheck(JsonNode check, List<String> shell) {
     List<String> test = texts(check.path("Test"));
     if (test.size() < 2) {

@@ -3,11 +3,11 @@ package dev.ordeal.harness.environment.jvm;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.compose.ComposeNetworks;
-import dev.ordeal.harness.environment.compose.ComposeService;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.compose.Replica;
 import dev.ordeal.harness.environment.compose.ServiceRoles;
 import dev.ordeal.harness.environment.compose.ServiceState;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.report.search.Connection;
 import dev.ordeal.simulator.Host;
@@ -61,14 +61,15 @@ final class ComposeUp {
   void setAddress(Host host) {
     ComposeNetworks.Address address =
         Optional.ofNullable(replicas.get(host.name()))
-            .map(target.networks()::address)
-            .orElse(target.networks().gateway());
+            .map(target.simulation().networks()::address)
+            .orElse(target.simulation().networks().gateway());
     usedAddresses.add(address.bits());
     host.network().setAddress(address.inet(), address.prefixBits());
   }
 
   String move(Host host) {
-    ComposeNetworks.Address address = target.networks().address(replicas.get(host.name()));
+    ComposeNetworks.Address address =
+        target.simulation().networks().address(replicas.get(host.name()));
     while (!usedAddresses.add(address.bits())) {
       address = new ComposeNetworks.Address(address.bits() + 1, address.prefixBits());
     }

@@ -57,7 +57,7 @@ public enum ImageJava {
   /** Returns whether an image of a Compose file or a target file has a {@code java}. */
   public static boolean isIn(Target target) {
     return ComposeTarget.of(target)
-        .map(ComposeTarget::images)
+        .map(compose -> compose.simulation().images())
         .orElseGet(() -> NodeImages.decide(target).stream().toList())
         .stream()
         .map(CachedImage::files)

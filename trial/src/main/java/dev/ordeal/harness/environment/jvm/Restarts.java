@@ -1,6 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
-import dev.ordeal.harness.environment.container.RestartPolicy;
+import dev.ordeal.harness.stack.RestartPolicy;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.Optional;
 

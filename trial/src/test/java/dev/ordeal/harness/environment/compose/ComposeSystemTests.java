@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.MountSource;
-import dev.ordeal.harness.environment.container.RestartPolicy;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.ComposeValues;
+import dev.ordeal.harness.stack.RestartPolicy;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.linux.ImageFiles;
 import java.io.IOException;
@@ -48,7 +50,7 @@ class ComposeSystemTests {
   }
 
   private static ComposeService service(String keys) throws IOException {
-    return ComposeSystem.of(config(keys)).services().get(0);
+    return ComposeSystem.of(config(keys)).stack().services().get(0);
   }
 
   @ParameterizedTest
@@ -109,7 +111,7 @@ class ComposeSystemTests {
     ComposeSystem system = ComposeSystem.of(config(keys));
     CachedImage image =
         new CachedImage("sha256:0", IMAGE, new ImageFiles(Path.of("image"), Map.of()));
-    return system.container(system.replicas().get(0), any -> image, new Volumes());
+    return system.container(system.stack().replicas().get(0), any -> image, new Volumes());
   }
 
   @Test
@@ -148,7 +150,7 @@ class ComposeSystemTests {
 
   private static Map<String, MountSource> mounts(String volumes) throws IOException {
     ComposeSystem system = ComposeSystem.of(config("'volumes': " + volumes));
-    return system.mounts().of(system.replicas().get(0), any -> IMAGE.volumes());
+    return system.mounts().of(system.stack().replicas().get(0), any -> IMAGE.volumes());
   }
 
   @Test

@@ -345,7 +345,7 @@ class ComposeSimulationTests {
     Scenario read =
         ScenarioReader.read(
             ScenarioSource.read(file, compose), Registry.load(), new SimEnvironment());
-    return ComposeTarget.of(read.plan().target()).orElseThrow().differences();
+    return ComposeTarget.differences(read.plan().target());
   }
 
   @Test

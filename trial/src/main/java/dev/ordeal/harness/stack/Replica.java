@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.harness.stack;
 
 import dev.ordeal.history.text.Sha256;
 
@@ -12,11 +12,11 @@ public record Replica(ComposeService service, int number) {
   }
 
   /** Stands for the id that Docker draws. */
-  String id() {
+  public String id() {
     return Sha256.hex(name()).substring(0, ID_DIGITS);
   }
 
-  String hostName() {
+  public String hostName() {
     return service.text("hostname").orElse(id());
   }
 }

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.harness.stack;
 
 import dev.ordeal.harness.environment.image.ImageConfig;
 import java.time.Duration;

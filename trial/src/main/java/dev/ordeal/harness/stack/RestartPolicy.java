@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.harness.stack;
 
 import java.util.OptionalInt;
 

@@ -1,25 +1,16 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.harness.stack;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.container.ContainerDefinition;
-import dev.ordeal.harness.environment.container.HealthOverride;
-import dev.ordeal.harness.environment.container.RestartPolicy;
-import dev.ordeal.simulator.linux.ContainerOptions;
-import dev.ordeal.simulator.linux.Exec;
-import dev.ordeal.simulator.linux.Ulimit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A service, whose keys override the settings of its image. */
 public record ComposeService(String name, JsonNode keys) {
-  private static final Pattern TCP_PORT = Pattern.compile("(?:.*:)?(\\d{1,5})(-\\d+)?(/tcp)?");
 
   /** The conditions of {@code depends_on}. */
   public enum Condition {
@@ -32,15 +23,15 @@ public record ComposeService(String name, JsonNode keys) {
   public record Dependency(String service, Condition condition, boolean required) {}
 
   /** Returns its name without a number or a last single letter: db for db1, db-2 and db_c. */
-  String kind() {
+  public String kind() {
     return name.replaceAll("[-_.]?\\d+|[-_.][a-zA-Z]$", "");
   }
 
-  int replicas() {
+  public int replicas() {
     return keys.at("/deploy/replicas").asInt(keys.path("scale").asInt(1));
   }
 
-  Optional<String> text(String key) {
+  public Optional<String> text(String key) {
     return ComposeValues.text(keys.path(key)).filter(text -> !text.isEmpty());
   }
 
@@ -63,76 +54,46 @@ public record ComposeService(String name, JsonNode keys) {
     return List.copyOf(all.values());
   }
 
-  /** Applies its keys, except for mounts and networks. */
-  void applyTo(ContainerDefinition container) {
-    container
-        .command(
-            ComposeValues.command(keys.path("entrypoint")),
-            ComposeValues.command(keys.path("command")).orElse(List.of()))
-        .user(text("user"))
-        .folder(text("working_dir"))
-        .stopSignal(text("stop_signal"))
-        .readOnly(keys.path("read_only").asBoolean())
-        .init(keys.path("init").asBoolean())
-        .health(health())
-        .options(options());
-    ComposeValues.entries(keys.path("environment"))
-        .forEach((variable, value) -> container.variable(variable, ComposeValues.text(value)));
+  /** Returns its entry point; empty if the image's applies. */
+  public Optional<List<String>> entryPoint() {
+    return ComposeValues.command(keys.path("entrypoint"));
   }
 
-  private ContainerOptions options() {
-    Map<Ulimit, Ulimit.Limit> limits = new TreeMap<>();
-    ComposeValues.entries(keys.path("ulimits"))
-        .forEach(
-            (resource, limit) ->
-                limits.put(
-                    ContainerDefinition.ulimit(resource),
-                    new Ulimit.Limit(
-                        limit.path("soft").asLong(limit.asLong()),
-                        limit.path("hard").asLong(limit.asLong()))));
-    return new ContainerOptions(
-        ComposeValues.texts(keys.path("group_add")),
-        limits,
-        text("domainname"),
-        keys.path("tty").asBoolean(),
-        keys.path("stdin_open").asBoolean());
+  public List<String> command() {
+    return ComposeValues.command(keys.path("command")).orElse(List.of());
+  }
+
+  public List<PortMapping> ports() {
+    return keys.path("ports").valueStream().map(PortMapping::of).toList();
+  }
+
+  public List<PortMapping> exposedPorts() {
+    return keys.path("expose").valueStream().map(PortMapping::of).toList();
   }
 
   /** Returns the container's TCP ports that are published; of a range, the first. */
-  List<Integer> publishedPorts() {
-    return keys.path("ports")
-        .valueStream()
-        .map(
-            port ->
-                port.isObject()
-                    ? port.path("target").asText() + "/" + port.path("protocol").asText("tcp")
-                    : port.asText())
-        .map(TCP_PORT::matcher)
-        .filter(Matcher::matches)
-        .map(port -> Integer.valueOf(port.group(1)))
+  public List<Integer> publishedPorts() {
+    return ports().stream()
+        .filter(PortMapping::isTcp)
+        .flatMap(port -> port.targets().stream().limit(1))
         .distinct()
         .sorted()
         .toList();
   }
 
-  List<Exec> startHooks() {
-    return keys.path("post_start").valueStream().map(ComposeService::hook).toList();
+  public List<VolumeMount> volumes() {
+    return keys.path("volumes").valueStream().map(VolumeMount::of).toList();
   }
 
-  private static Exec hook(JsonNode hook) {
-    Map<String, String> variables = new TreeMap<>();
-    ComposeValues.entries(hook.path("environment"))
-        .forEach(
-            (variable, value) ->
-                ComposeValues.text(value).ifPresent(text -> variables.put(variable, text)));
-    return new Exec(
-        ComposeValues.command(hook.path("command")).orElse(List.of()),
-        variables,
-        ComposeValues.text(hook.path("user")),
-        ComposeValues.text(hook.path("working_dir")));
+  public boolean hasFixedAddress() {
+    return !keys.path("networks").findValues("ipv4_address").isEmpty();
   }
 
-  HealthOverride health() {
+  public boolean dependsOn(String other) {
+    return dependencies().stream().anyMatch(each -> each.service().equals(other));
+  }
+
+  public HealthOverride health() {
     JsonNode own = keys.path("healthcheck");
     List<String> test =
         own.path("test").isTextual()
@@ -147,7 +108,7 @@ public record ComposeService(String name, JsonNode keys) {
         Optional.of(own.path("retries").asInt()).filter(retries -> retries > 0));
   }
 
-  RestartPolicy restartPolicy() {
+  public RestartPolicy restartPolicy() {
     JsonNode deployed = keys.at("/deploy/restart_policy");
     String[] words = text("restart").orElse("no").split(":", 2);
     int retries =

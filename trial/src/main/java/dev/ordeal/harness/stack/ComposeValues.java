@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.harness.stack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.secret.Secrets;
@@ -14,24 +14,24 @@ import java.util.regex.Pattern;
  * Reads the values that {@code compose config} prints, whose forms differ between versions of
  * Compose.
  */
-final class ComposeValues {
+public final class ComposeValues {
   private static final Pattern TIME = Pattern.compile("([\\d.]+)(ns|us|µs|ms|s|m|h)");
 
   private ComposeValues() {}
 
-  static Optional<String> text(JsonNode value) {
+  public static Optional<String> text(JsonNode value) {
     return value.isValueNode() && !value.isNull() ? Optional.of(value.asText()) : Optional.empty();
   }
 
   /** Reads a list, or a single text. */
-  static List<String> texts(JsonNode value) {
+  public static List<String> texts(JsonNode value) {
     return value.isArray()
         ? value.valueStream().map(JsonNode::asText).toList()
         : text(value).stream().toList();
   }
 
   /** Reads a mapping, or a list of its keys, in the order of the keys. */
-  static Map<String, JsonNode> entries(JsonNode value) {
+  public static Map<String, JsonNode> entries(JsonNode value) {
     Map<String, JsonNode> entries = new TreeMap<>();
     value.properties().forEach(entry -> entries.put(entry.getKey(), entry.getValue()));
     texts(value).forEach(key -> entries.put(key, value.path(key)));
@@ -39,13 +39,13 @@ final class ComposeValues {
   }
 
   /** Reads the mode of a file, which is a number, or an octal text. */
-  static Optional<Integer> mode(JsonNode value) {
+  public static Optional<Integer> mode(JsonNode value) {
     return text(value)
         .map(text -> value.isNumber() ? value.asInt() : Integer.parseInt(text.replace("o", ""), 8));
   }
 
   /** Reads a time such as {@code 1m30s}; empty for zero, which means the default. */
-  static Optional<Duration> duration(JsonNode value) {
+  public static Optional<Duration> duration(JsonNode value) {
     double nanos =
         TIME.matcher(value.asText())
             .results()
@@ -66,7 +66,7 @@ final class ComposeValues {
   }
 
   /** Reads a command; empty if the image's applies. Compose 1 leaves a text for us to split. */
-  static Optional<List<String>> command(JsonNode value) {
+  public static Optional<List<String>> command(JsonNode value) {
     return value.isArray() ? Optional.of(texts(value)) : text(value).map(ComposeValues::split);
   }
 

@@ -1,0 +1,97 @@
+package dev.ordeal.harness.stack;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.workload.settings.Nearest;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * The services of a Compose project.
+ *
+ * @param services in the order of their names
+ */
+public record Stack(List<ComposeService> services) {
+  /** Only the last word counts, since test-db and test-migrations are not tests. */
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(.*[-_.])?((smoke)?tests?|tester|test[-_]?runner|e2e|smoke|specs?|sut|pytest|cypress|playwright|newman)");
+
+  private static final Pattern PREPARES = Pattern.compile("migrat|seed|setup|init|fixture");
+
+  private static boolean isNameOfTests(String service) {
+    String name = service.toLowerCase(Locale.ROOT);
+    return NAME.matcher(name).matches() && !PREPARES.matcher(name).find();
+  }
+
+  /** Reads the output of {@code compose config}. It leaves out services without replicas. */
+  public static Stack of(JsonNode config) {
+    return new Stack(
+        ComposeValues.entries(config.path("services")).entrySet().stream()
+            .map(each -> new ComposeService(each.getKey(), each.getValue()))
+            .filter(service -> service.replicas() > 0)
+            .toList());
+  }
+
+  public List<String> names() {
+    return services.stream().map(ComposeService::name).toList();
+  }
+
+  /**
+   * Returns a service that the user has named.
+   *
+   * @param where begins the message if there is none
+   */
+  public ComposeService service(String name, String where) {
+    return services.stream()
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    where + ": " + Nearest.unknown("service", name, names())));
+  }
+
+  public List<Replica> replicas() {
+    return services.stream()
+        .flatMap(
+            service ->
+                IntStream.rangeClosed(1, service.replicas())
+                    .mapToObj(number -> new Replica(service, number)))
+        .toList();
+  }
+
+  /** Returns the services on which others depend with this condition. */
+  public List<String> awaited(ComposeService.Condition condition) {
+    List<String> named =
+        services.stream()
+            .flatMap(service -> service.dependencies().stream())
+            .filter(dependency -> dependency.condition() == condition)
+            .map(ComposeService.Dependency::service)
+            .toList();
+    return names().stream().filter(named::contains).toList();
+  }
+
+  /** Returns the services whose end another one waits for. Other jobs show only when they run. */
+  public List<String> jobs() {
+    return awaited(ComposeService.Condition.SERVICE_COMPLETED_SUCCESSFULLY);
+  }
+
+  public boolean hasDependents(String service) {
+    return services.stream().anyMatch(other -> other.dependsOn(service));
+  }
+
+  /** Returns the services that look as if they only run tests. */
+  public List<String> tests() {
+    return services.stream()
+        .filter(
+            each ->
+                isNameOfTests(each.name())
+                    && !hasDependents(each.name())
+                    && !each.restartPolicy().afterSuccess()
+                    && each.ports().isEmpty())
+        .map(ComposeService::name)
+        .toList();
+  }
+}
