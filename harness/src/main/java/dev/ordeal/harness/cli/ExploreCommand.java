@@ -12,6 +12,7 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.ScenarioResult;
 import dev.ordeal.harness.explore.SeedFile;
 import dev.ordeal.harness.nightly.Shard;
@@ -83,7 +84,7 @@ final class ExploreCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "Maximum duration of the search in real time (default: 60s; 5m for Java and Linux programs).")
+          "Maximum duration of the search in real time (default: 60s; 5m for Java and Linux programs; a recovery table also finishes its main faults).")
   private Duration timeLimit;
 
   @Option(
@@ -232,9 +233,7 @@ final class ExploreCommand implements Callable<Integer> {
             all.time(),
             all.stopAfter(),
             all.threads()),
-        ofPrograms && stopAfter == null && known == null
-            ? SearchPlan.Ending.LOST_WRITE
-            : SearchPlan.Ending.TRIALS,
+        ending(space, ofPrograms),
         share.number(),
         share.count(),
         file.map(each -> new SearchPlan.CorpusFile(each.path(), share::of)),
@@ -242,6 +241,15 @@ final class ExploreCommand implements Callable<Integer> {
         Set.of(),
         store.path(),
         Commands.of(space, again));
+  }
+
+  private SearchPlan.Ending ending(ExplorationSpace space, boolean ofPrograms) {
+    if (timeLimit == null && RecoveryStrategy.trials(space).isPresent()) {
+      return SearchPlan.Ending.MAIN_FAULTS;
+    }
+    return ofPrograms && stopAfter == null && known == null
+        ? SearchPlan.Ending.LOST_WRITE
+        : SearchPlan.Ending.TRIALS;
   }
 
   private int one(PrintWriter out, ExploreOutput output, TrialSimulator simulator)

@@ -11,6 +11,7 @@ import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.registry.UserClassPath;
@@ -61,6 +62,9 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   private final Consumer<TrialPlan> trials;
 
+  /** A recovery table says in its cells why a trial had no verdict. */
+  private volatile boolean hasTable;
+
   ExploreOutput(PrintWriter out, PrintWriter err, boolean silent, Consumer<TrialPlan> trials) {
     this.trials = trials;
     this.out = out;
@@ -75,6 +79,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   /** Says how long the search will take. */
   void limit(SearchPlan plan, boolean measuresCoverage) {
+    hasTable = RecoveryStrategy.trials(plan.space()).isPresent();
     List<String> extra = new ArrayList<>();
     plan.known().ifPresent(any -> extra.add("the known scenarios"));
     if (SystemProbe.fits(plan.space())) {
@@ -85,8 +90,13 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     }
     extra.add("shrinking and explaining each failure");
     say(
-        "trials run for up to %s; on top of that: %s"
-            .formatted(Durations.text(plan.bounds().time()), String.join(", ", extra)));
+        "trials run for up to %s%s; on top of that: %s"
+            .formatted(
+                Durations.text(plan.bounds().time()),
+                plan.ending() == SearchPlan.Ending.MAIN_FAULTS
+                    ? ", or longer until each service has had the main faults"
+                    : "",
+                String.join(", ", extra)));
   }
 
   @Override
@@ -254,9 +264,11 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     }
   }
 
-  private static List<Coverage.Reason> reasons(ExplorationProgress progress) {
+  private List<Coverage.Reason> reasons(ExplorationProgress progress) {
     return progress.coverage().reasons().stream()
-        .filter(reason -> reason.kind() != Doubt.Kind.NO_EFFECT)
+        .filter(
+            reason ->
+                reason.kind() != Doubt.Kind.NO_EFFECT && (!hasTable || reason.kind().endsTrial()))
         .toList();
   }
 }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.search.ClusterSearch;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.report.search.Tried;
 import java.time.Duration;
@@ -50,6 +51,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
   }
 
   private String whyUnknown() {
+    if (ended.unfit().isPresent()) {
+      return "the tests cannot judge this stack, as said below the table";
+    }
     if (ended.lacksTime()) {
       return search().tried().trials() == 0
           ? "no trial ended within the time limit"
@@ -57,6 +61,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
     }
     if (search().lacksVerdicts()) {
       return "most trials had no verdict";
+    }
+    if (lacksCells()) {
+      return "not every service has had the main faults";
     }
     return search().count(FailureEntry.State.NOT_CHECKED) > 0
         ? "a known scenario could not be checked"
@@ -108,8 +115,16 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
         yield search().tried().trials() >= bounds.seeds() ? "run more trials with --seeds" : longer;
       }
       case UNKNOWN, ERROR, UNFINISHED ->
-          ended.lacksTime() ? longer : "fix the cause given above, and search again";
+          lacksCells()
+              ? "search again with a higher limit, or without --seeds and --time-limit"
+              : ended.lacksTime() ? longer : "fix the cause given above, and search again";
     };
+  }
+
+  private boolean lacksCells() {
+    return ended.unfit().isEmpty()
+        && !search().lacksVerdicts()
+        && new RecoveryTable(search().recovery()).missing() > 0;
   }
 
   /** A recovery table needs only a trial for each cell. */

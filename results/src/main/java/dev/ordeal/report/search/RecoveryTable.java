@@ -1,6 +1,8 @@
 package dev.ordeal.report.search;
 
+import dev.ordeal.report.Quantities;
 import dev.ordeal.report.search.RecoveryCell.State;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,6 +16,9 @@ import java.util.stream.Collectors;
  * <p>This type is internal.
  */
 public record RecoveryTable(List<RecoveryCell> cells) {
+  /** The columns that a pass needs. */
+  public static final List<String> MAIN_FAULTS = List.of("kill", "restart", "outage");
+
   public List<String> services() {
     return cells.stream().map(RecoveryCell::service).distinct().toList();
   }
@@ -48,11 +53,46 @@ public record RecoveryTable(List<RecoveryCell> cells) {
     return cells.stream().filter(each -> each.state() == state).count();
   }
 
+  /** Returns the cells of the main faults, or all if it has none of those. */
+  private List<RecoveryCell> needed() {
+    List<RecoveryCell> main =
+        cells.stream().filter(each -> MAIN_FAULTS.contains(each.fault())).toList();
+    return main.isEmpty() ? cells : main;
+  }
+
+  /** Returns how many of the cells that a pass needs were not tried. */
+  public long missing() {
+    return needed().stream().filter(each -> each.state() == State.NOT_TRIED).count();
+  }
+
+  /** Says how long a search would need, if it took this long and cells are {@link #missing}. */
+  public Optional<String> shortfall(Duration took) {
+    long tried = needed().size() - missing();
+    if (missing() == 0 || tried == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "A pass needs %s cells, and the limit ended the search after %s. At this pace they take about %s."
+            .formatted(
+                needed().size(),
+                tried,
+                Quantities.count(
+                    took.multipliedBy(needed().size()).dividedBy(tried).toMinutes() + 1,
+                    "minute")));
+  }
+
   /**
-   * Returns whether it cannot be a pass: tests kept failing, or they notice the loss of no service.
+   * Returns whether it cannot be a pass: a main fault has no result, a cell is unclear, or the
+   * tests notice the loss of no service.
    */
   boolean isDoubtful() {
-    return count(State.UNCLEAR) > 0
+    return missing() > 0
+        || needed().stream()
+            .anyMatch(
+                each ->
+                    each.state() == State.NO_VERDICT
+                        || (each.state() == State.NO_EFFECT && MAIN_FAULTS.contains(each.fault())))
+        || count(State.UNCLEAR) > 0
         || (!cells.isEmpty() && count(State.UNTESTED) == services().size());
   }
 

@@ -27,6 +27,11 @@ public final class Secrets {
   private static final int LONGEST = 16_384;
   private static final Pattern PIECE = Pattern.compile("[^\\r\\n]{1," + LONGEST + "}+");
   private static final Pattern PATH_OR_TEMPLATE = Pattern.compile("\\.?/[a-z\\d_./-]*+|.*\\$\\{.*");
+
+  /** Colours and cursor moves, links and titles, and the choice of a character set. */
+  private static final Pattern TERMINAL_CODE =
+      Pattern.compile("\\e(?:\\[[0-?]*+[ -/]*+[@-~]|\\][^\\a\\e\\n]*+(?:\\a|\\e\\\\)|[()][0-B])");
+
   private static final Pattern SCHEME = Pattern.compile("(?i)^(bearer|basic|token|apikey) ");
   private static final NavigableSet<String> KNOWN = new TreeSet<>();
 
@@ -143,9 +148,10 @@ public final class Secrets {
     }
   }
 
-  /** Returns a text without its secrets. */
+  /** Returns a text without its secrets, and without the terminal codes that could hide one. */
   public static String masked(String text) {
-    return withKnownMasked(text, SecretSyntax.find(text));
+    String plain = text.indexOf('\033') < 0 ? text : TERMINAL_CODE.matcher(text).replaceAll("");
+    return withKnownMasked(plain, SecretSyntax.find(plain));
   }
 
   /** Masks only the {@link #known} values, in a name that stored scenarios may expect. */

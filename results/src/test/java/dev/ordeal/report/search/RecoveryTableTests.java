@@ -30,9 +30,11 @@ class RecoveryTableTests {
     "RECOVERED, UNTESTED, false",
     "UNTESTED, UNTESTED, true",
     "RECOVERED, UNCLEAR, true",
+    "RECOVERED, NOT_TRIED, true",
+    "RECOVERED, NO_VERDICT, true",
     "RECOVERED, CRASH, false"
   })
-  void an_unclear_cell_or_tests_that_notice_no_outage_are_no_pass(
+  void a_cell_without_a_result_or_tests_that_notice_no_outage_are_no_pass(
       State db, State web, boolean isDoubtful) {
     assertThat(new RecoveryTable(List.of(cell("db", db, 0), cell("web", web, 0))).isDoubtful())
         .isEqualTo(isDoubtful);

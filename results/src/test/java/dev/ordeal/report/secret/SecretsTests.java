@@ -139,4 +139,12 @@ class SecretsTests {
     assertThat(Secrets.masked("--compose etcd-cluster.yml"))
         .isEqualTo("--compose etcd-cluster.yml");
   }
+
+  @Test
+  void terminal_codes_hide_no_secret() {
+    assertThat(
+            Secrets.masked(
+                "\033[36mpassword\033[0m=\033[1;35mmadeUpColour81x3\033(B\033[m \033]0;title\007ok"))
+        .isEqualTo("password=[masked] ok");
+  }
 }

@@ -64,6 +64,7 @@ public final class NemesisProcess {
   private Scheduler.Timer wake;
   private boolean closed;
   private long changedAtNanos;
+  private int highestNumber;
 
   public NemesisProcess(Scheduler scheduler, Recorder recorder, Cluster cluster) {
     this.scheduler = scheduler;
@@ -104,6 +105,11 @@ public final class NemesisProcess {
   /** Returns when a fault last began or ended, in the scheduler's time. */
   public long changedAtNanos() {
     return changedAtNanos;
+  }
+
+  /** Returns the highest number that a caller has given to a fault. */
+  public int highestNumber() {
+    return highestNumber;
   }
 
   /** Returns a remark on each fault that missed its aim. */
@@ -201,6 +207,7 @@ public final class NemesisProcess {
       FaultInjection injection,
       Supplier<CompletionStage<Evidence>> effect,
       Runnable afterwards) {
+    highestNumber = Math.max(highestNumber, number);
     inForce.put(number, injection);
     perform("start-", number, injection, on -> effect.get(), afterwards);
   }

@@ -32,6 +32,25 @@ public interface Containers {
   /** Returns all containers, nodes or not, with the replicas of a service in their order. */
   List<Container> containers();
 
+  /** Whether a container runs, and if not, whether its restart policy will start it. */
+  enum Life {
+    RUNNING,
+    RESTARTING,
+    STOPPED
+  }
+
+  /**
+   * The present state of a container.
+   *
+   * @param upNanos the time since its last start
+   * @param exitCode that of its last process, unless it runs
+   * @param crashes describes each time that it has ended by itself with an error
+   */
+  record Status(String service, Life life, long upNanos, int exitCode, List<String> crashes) {}
+
+  /** Returns the states of the {@link #containers}, in their order. */
+  List<Status> statuses();
+
   /** Gives a stopped node an address that no container has had, and returns it. */
   String move(String node);
 

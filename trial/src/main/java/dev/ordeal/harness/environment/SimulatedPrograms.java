@@ -131,9 +131,4 @@ public interface SimulatedPrograms {
   default boolean staysDown(String node) {
     return false;
   }
-
-  /** Describes the first crash of each service of a Compose file since a time of the loop. */
-  default List<String> crashesSince(long nanos) {
-    return List.of();
-  }
 }

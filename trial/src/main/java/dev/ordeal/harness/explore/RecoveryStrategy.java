@@ -2,14 +2,14 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.commands.RecoveryResult;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.harness.walk.RecoveryTrials;
-import dev.ordeal.harness.walk.ServiceFault;
 import dev.ordeal.harness.walk.WalkText;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,6 +33,8 @@ public final class RecoveryStrategy implements Strategy {
   private final RecoveryTrials trials;
   private final Set<RecoveryTrials.Cell> failed = new HashSet<>();
   private final Deque<Integer> repeats = new ArrayDeque<>();
+  private final Set<RecoveryTrials.Cell> unclear = new HashSet<>();
+  private final RecoveryControl control = new RecoveryControl();
   private int next;
 
   RecoveryStrategy(ExplorationSpace space, Corpus corpus, long seed) {
@@ -45,7 +47,6 @@ public final class RecoveryStrategy implements Strategy {
   /** Returns the trials of a space; empty if it has no ordinary tests, or no fault of the table. */
   public static Optional<RecoveryTrials> trials(ExplorationSpace space) {
     return TestSuite.of(space.target())
-        .filter(any -> !space.walkFaults().isEmpty())
         .map(any -> RecoveryTrials.of(space.target(), faults(space)))
         .filter(all -> !all.cells().isEmpty());
   }
@@ -124,7 +125,7 @@ public final class RecoveryStrategy implements Strategy {
 
   @Override
   public Choice trial(SeedPath path) {
-    return new Choice(path, path.plan(space));
+    return new Choice(path, path.plan(space), simulator -> plan -> control.run(plan, simulator));
   }
 
   @Override
@@ -137,10 +138,9 @@ public final class RecoveryStrategy implements Strategy {
         RecoveryResult.in(run.history())
             .filter(result -> result.outcome() == RecoveryResult.Outcome.UNCLEAR)
             .isPresent();
-    boolean isFirst =
-        (isUnclear || run.verdict().status() == Verdict.Status.INVALID)
-            && failed.add(trials.cell(number(path)));
-    if (isFirst && isUnclear) {
+    if (run.verdict().status() == Verdict.Status.INVALID) {
+      failed.add(trials.cell(number(path)));
+    } else if (isUnclear && unclear.add(trials.cell(number(path)))) {
       repeats.add(trials.undisturbed(number(path)));
     }
   }

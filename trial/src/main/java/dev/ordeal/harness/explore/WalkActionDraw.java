@@ -85,7 +85,7 @@ record WalkActionDraw(Target target, List<String> faults) {
       return Optional.of(
           "actions=false turns off the upgrade or action that is asked for: leave one of them out");
     }
-    if (isAsked && space.walkFaults().isEmpty()) {
+    if (isAsked && space.walkFaults().isEmpty() && RecoveryStrategy.trials(space).isEmpty()) {
       return Optional.of("upgrades and other actions are steps of a walk: add 'walk' to --nemesis");
     }
     return offered(space.target(), space.size(3)).refusal(space.namedActions());

@@ -2,16 +2,18 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.client.WorkloadClients;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.harness.drive.commands.OwnTests;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
-import dev.ordeal.harness.walk.RecoveryTrials;
 import dev.ordeal.harness.walk.TimedWalk;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
@@ -72,11 +74,9 @@ public record TrialScript(
 
   /** Returns a new driver for one run on this cluster. */
   Driver driver(TrialPlan plan, Deployment deployment) {
-    if (TestSuite.of(plan.target()).isPresent()) {
-      return new SuiteDriver(plan, this, deployment);
-    }
-    if (TestCommandsTarget.isIn(plan.target())) {
-      return new CommandDriver(plan, this, deployment);
+    Optional<OwnTests> own = OwnTests.of(plan, deployment);
+    if (own.isPresent()) {
+      return new OwnTestsDriver(own.get(), this, deployment.cluster().nodes());
     }
     Optional<SelfDriven> test = SelfDriven.of(plan);
     if (test.isPresent()) {
@@ -106,7 +106,7 @@ public record TrialScript(
             Generators.stagger(plan.rate(), ofWorkload.nextLong(), drawn.generator()));
     if (text.isPresent() && TestSuite.of(plan.target()).isPresent()) {
       return new TrialScript(
-          drawn, Schedule.NONE, heal(plan), Optional.of(SuiteDriver.walk(plan, text.get())));
+          drawn, Schedule.NONE, heal(plan), Optional.of(recoveryWalk(plan, text.get())));
     }
     if (text.isPresent()) {
       List<String> nodes = plan.nodeNames();
@@ -158,6 +158,14 @@ public record TrialScript(
 
     return new TrialScript(
         staggered, SingleNode.nemesis(plan).draw(seed, plan.interval()), heal(plan));
+  }
+
+  /** Returns the trial of the recovery table that a walk names, or else one that the seed draws. */
+  private static Walk recoveryWalk(TrialPlan plan, WalkText text) {
+    int number =
+        text.cell().orElseGet(() -> new SplittableRandom(plan.seed()).nextInt(Integer.MAX_VALUE));
+    return RecoveryTrials.of(plan.target(), text.faults())
+        .walk(number, plan.seed(), plan.workload().settings().get(CommandWorkload.RECOVERY_LIMIT));
   }
 
   /** Returns the seed of a trial's faults. */

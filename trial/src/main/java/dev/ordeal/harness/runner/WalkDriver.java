@@ -41,6 +41,10 @@ final class WalkDriver implements Driver {
         () -> (trial.stalls().failure().isEmpty() && started.hasAllMembers() ? heal : end).run());
   }
 
+  List<WalkStep> taken() {
+    return walker.stream().flatMap(each -> each.steps().stream()).map(TakenStep::step).toList();
+  }
+
   @Override
   public void stop() {
     walker.ifPresent(Walker::close);

@@ -1,8 +1,10 @@
 package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.TimedSchedule;
@@ -31,7 +33,9 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
     FAULT,
     EVENT,
     SETTING,
-    NODES
+    NODES,
+    /** A service that gets a fault, in a stack that ordinary tests judge. */
+    SERVICE
   }
 
   /** One of them, such as the fault {@code kill}. */
@@ -57,6 +61,10 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
     }
     scenario.injections().forEach(each -> fault(each).ifPresent(all::add));
     drawn.forEach(each -> all.add(setting(each)));
+    if (TestSuite.of(scenario.plan().target()).isPresent()) {
+      ServiceFault.hitBy(scenario.plan().target(), scenario.steps())
+          .forEach(service -> all.add(new Need(Kind.SERVICE, "service " + service)));
+    }
     if (hasManyNodes(scenario)) {
       all.add(MANY_NODES);
     }
@@ -107,6 +115,9 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
   public List<ScenarioNeeds> fewer() {
     List<ScenarioNeeds> fewer = new ArrayList<>();
     for (Need need : all) {
+      if (need.kind == Kind.SERVICE) {
+        continue;
+      }
       NavigableSet<Need> rest = new TreeSet<>(all);
       rest.remove(need);
       if (need.equals(POWER)) {

@@ -25,7 +25,6 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.SearchRecord;
@@ -59,6 +58,7 @@ public final class ClusterSearch {
    * @param space with what the probe has learned
    * @param fresh the new failures that its trials found
    * @param lacksTime whether the limit cut off all trials, or the comparison that a pass needs
+   * @param unfit says why the tests of a stack can judge no fault
    */
   public record Result(
       SearchPage page,
@@ -66,7 +66,8 @@ public final class ClusterSearch {
       ExplorationProgress trials,
       Map<Finding, FailureStore.Kept> fresh,
       Optional<CoveragePlan.Status> plan,
-      boolean lacksTime) {}
+      boolean lacksTime,
+      Optional<String> unfit) {}
 
   private final SearchPlan plan;
   private final TrialSimulator simulator;
@@ -80,7 +81,7 @@ public final class ClusterSearch {
   private final long startNanos = System.nanoTime();
   private volatile TrialCounts counts = new TrialCounts();
   private volatile Optional<CoveragePlan.Status> status = Optional.empty();
-  private volatile Optional<RecoveryTally> recovery = Optional.empty();
+  private volatile Optional<SimulatedTable> recovery = Optional.empty();
   private long savedNanos = startNanos;
   private boolean hasWarned;
 
@@ -208,7 +209,7 @@ public final class ClusterSearch {
       probe.ifPresent(
           done -> coverage.get().took(done.path(), Duration.ofNanos(System.nanoTime() - begun)));
     }
-    recovery = RecoveryStrategy.trials(space).map(RecoveryTally::new);
+    recovery = RecoveryStrategy.trials(space).map(cells -> new SimulatedTable(cells, directory));
     Triage triage =
         new Triage(plan, space, list, simulator, shortcuts, progress, this::note, this::changed);
     Consumer<ExplorationProgress> tell =
@@ -234,13 +235,14 @@ public final class ClusterSearch {
     notes.addAll(shortcuts.notes());
     tell.accept(trials);
     counts.neverReached().forEach(this::note);
-    TestSuite.of(space.target()).map(TestSuite::note).ifPresent(notes::add);
-    if (recovery.filter(RecoveryTally::isStuck).isPresent()) {
-      notes.add(
-          "If the tests pass on Docker, the simulator may be the cause. This runs them there: "
-              + ComposeTarget.of(space.target()).orElseThrow().suiteOnDocker());
-    }
-    if (TargetAbilities.of(space.target()).has(ServicesTarget.class)) {
+    recovery.ifPresent(
+        table ->
+            notes.addAll(
+                table.notes(
+                    ComposeTarget.of(space.target()).orElseThrow(),
+                    Duration.ofNanos(trials.nanos()))));
+    Optional<String> unfit = recovery.flatMap(SimulatedTable::unfit);
+    if (unfit.isEmpty() && TargetAbilities.of(space.target()).has(ServicesTarget.class)) {
       counts.requireFault(plan.commands().search()).ifPresent(this::note);
     }
     if (trials.seeds() == 0 && hasBudget() && !end.interrupted().getAsBoolean()) {
@@ -280,15 +282,17 @@ public final class ClusterSearch {
         trials,
         triage.fresh(),
         status,
-        isUnchecked || trials.seeds() == 0);
+        isUnchecked || trials.seeds() == 0,
+        unfit);
   }
 
   /** Of a budget, a fifth is left for failures, and half once there is a new one. */
   private Explorer explorer(ExplorationSpace space, Corpus corpus, Triage triage) {
     Explorer.Bounds given = plan.bounds();
     Deadline half = end.share(0.5);
-    Deadline limit =
+    Deadline usual =
         hasBudget() ? end : Deadline.after(given.time().minusNanos(spentNanos), end.interrupted());
+    Deadline limit = plan.ending() == SearchPlan.Ending.MAIN_FAULTS ? end : usual;
     Explorer.Bounds bounds =
         new Explorer.Bounds(
             given.firstSeed(),
@@ -302,7 +306,14 @@ public final class ClusterSearch {
             .endingWithin(limit.withOvertimeOf(given.time()).left())
             .taking(shortcuts, () -> !end.interrupted().getAsBoolean())
             .until(now -> end.hasPassed() || (!now.findings().isEmpty() && half.hasPassed()))
-            .until(now -> recovery.filter(RecoveryTally::isStuck).isPresent())
+            .until(
+                now ->
+                    recovery
+                        .filter(
+                            table ->
+                                table.isStuck()
+                                    || (usual.hasPassed() && table.table().missing() == 0))
+                        .isPresent())
             // A finding that looks like a known failure may still turn out to be that one.
             .until(
                 now ->
@@ -409,7 +420,7 @@ public final class ClusterSearch {
                 errors,
                 Stream.concat(notes.stream(), status.map(CoveragePlan.Status::words).stream())
                     .toList(),
-                recovery.map(RecoveryTally::cells).orElse(List.of()),
+                recovery.map(table -> table.table().cells()).orElse(List.of()),
                 plan.subject(),
                 counts.connections()),
             directory);

@@ -46,6 +46,8 @@ public record SearchPlan(
     TRIALS,
     /** The same, and the trials also end soon after a lost write. */
     LOST_WRITE,
+    /** The same as the first, but the trials go on until each service has had the main faults. */
+    MAIN_FAULTS,
     /** It is the budget of everything. */
     BUDGET
   }

@@ -31,7 +31,8 @@ public interface ServicesTarget extends JoiningTarget {
       List<String> nodes,
       boolean hasPeers,
       boolean startsAtBoot,
-      boolean hasFixedAddress) {}
+      boolean hasFixedAddress,
+      List<String> dependencies) {}
 
   /** Returns the services that get faults; none if the target is not a Compose file. */
   static List<Service> servicesOf(Target target) {

@@ -34,11 +34,15 @@ public record TestSuite(
     return TargetAbilities.of(target).find(ServicesTarget.class).flatMap(ServicesTarget::suite);
   }
 
+  public boolean runsIn(String service) {
+    return checks.stream().anyMatch(check -> check.service().equals(service));
+  }
+
   /** Changes the keys of a service so that the tests' own container only waits for commands. */
   public void makeIdle(String name, ObjectNode service) {
     if (ownService.equals(Optional.of(name))) {
       service.remove("command");
-      service.putArray("entrypoint").add("sleep").add(Integer.toString(Integer.MAX_VALUE));
+      service.putArray("entrypoint").add(IdleProgram.PATH);
       service.putObject("healthcheck").put("disable", true);
     }
   }

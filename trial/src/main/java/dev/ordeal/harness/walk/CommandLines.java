@@ -16,6 +16,12 @@ import java.util.stream.Stream;
 public final class CommandLines {
   static final String RUN = "run";
   static final String START = "start";
+  static final String AWAIT = "await";
+  static final String WATCH = "watch";
+  static final String FAIL = "fail";
+
+  private static final Pattern CHECK =
+      Pattern.compile("(await|fail) +tests|watch +tests(?: +(\\d{1,6}) +times +in +(\\S+))?");
 
   private static final Pattern FORM = Pattern.compile("(\\w+) +([^ /]+) +([^/]+)/([^/]+)");
 
@@ -26,8 +32,33 @@ public final class CommandLines {
         " ", step.waits() ? RUN : START, step.command().container(), step.command().name());
   }
 
-  static String of(WalkStep.RunSuite step) {
-    return (step.waits() ? RUN : START) + " tests";
+  static String of(WalkStep.OfSuite step) {
+    if (step instanceof WalkStep.RunSuite run) {
+      return (run.waits() ? RUN : START) + " tests";
+    }
+    if (step instanceof WalkStep.WatchSuite watch) {
+      return WATCH
+          + " tests"
+          + (watch.equals(WalkStep.WatchSuite.USUAL)
+              ? ""
+              : " " + watch.runs() + " times in " + TimeText.of(watch.nanos()));
+    }
+    return (step instanceof WalkStep.AwaitSuite ? AWAIT : FAIL) + " tests";
+  }
+
+  static WalkStep readCheck(String line) {
+    Matcher form = CHECK.matcher(line);
+    if (!form.matches()) {
+      throw new IllegalArgumentException(
+          "expected 'await tests', 'fail tests', 'watch tests' or 'watch tests 20 times in 60s', found '%s'"
+              .formatted(line));
+    }
+    if (form.group(1) != null) {
+      return form.group(1).equals(AWAIT) ? new WalkStep.AwaitSuite() : new WalkStep.FailSuite();
+    }
+    return form.group(2) == null
+        ? WalkStep.WatchSuite.USUAL
+        : new WalkStep.WatchSuite(Integer.parseInt(form.group(2)), TimeText.nanos(form.group(3)));
   }
 
   static WalkStep read(String line) {
@@ -63,10 +94,13 @@ public final class CommandLines {
       return Optional.of(
           "only a service of a Compose file can move, and not one with 'ipv4_address'");
     }
+    if (before.contains(new WalkStep.FailSuite())) {
+      return Optional.of("'fail tests' ends the trial, so it must be the last step");
+    }
     if (TestSuite.of(target).isPresent() && step instanceof WalkStep.Run) {
       return Optional.of("with the setting 'tests', write 'run tests' or 'start tests'");
     }
-    if (TestSuite.of(target).isEmpty() && step instanceof WalkStep.RunSuite) {
+    if (TestSuite.of(target).isEmpty() && step instanceof WalkStep.OfSuite) {
       return Optional.of("this step needs the setting 'tests' in the line 'target'");
     }
     if (!TestCommandsTarget.isIn(target)) {

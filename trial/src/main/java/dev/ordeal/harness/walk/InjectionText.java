@@ -101,7 +101,7 @@ public final class InjectionText {
   }
 
   /** Returns every node that a fault names. */
-  static List<String> nodes(FaultInjection injection) {
+  public static List<String> nodes(FaultInjection injection) {
     Set<String> nodes = names(injection.details().get(NODES));
     nodes.addAll(names(injection.details().get(DEAF)));
     if (fault(injection).equals(LATE_LINK)) {

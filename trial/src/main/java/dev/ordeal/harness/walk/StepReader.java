@@ -145,6 +145,8 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
         }
         yield new WalkStep.Maintain(words.remove(0), nodes(first, words));
       }
+      case CommandLines.AWAIT, CommandLines.WATCH, CommandLines.FAIL ->
+          CommandLines.readCheck(text.action);
       case CommandLines.RUN, CommandLines.START -> CommandLines.read(text.action);
       case "load" -> {
         String count = words.isEmpty() ? "" : words.remove(words.size() - 1);

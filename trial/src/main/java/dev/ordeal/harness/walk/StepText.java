@@ -16,6 +16,9 @@ public final class StepText {
           "send",
           "load",
           CommandLines.RUN,
+          CommandLines.AWAIT,
+          CommandLines.WATCH,
+          CommandLines.FAIL,
           CommandLines.START,
           "kill",
           "power",
@@ -96,7 +99,7 @@ public final class StepText {
     if (step instanceof WalkStep.Run run) {
       return CommandLines.of(run);
     }
-    if (step instanceof WalkStep.RunSuite run) {
+    if (step instanceof WalkStep.OfSuite run) {
       return CommandLines.of(run);
     }
     if (step instanceof WalkStep.Move) {

@@ -182,8 +182,23 @@ public sealed interface WalkStep {
     }
   }
 
+  /** A step of the ordinary tests of a Compose file. */
+  sealed interface OfSuite extends Pinned {}
+
   /** Starts the ordinary tests of a Compose file, and may wait for their end. They may fail. */
-  record RunSuite(boolean waits) implements Pinned {}
+  record RunSuite(boolean waits) implements OfSuite {}
+
+  /** Waits until the stack has recovered from the faults so far. */
+  record AwaitSuite() implements OfSuite {}
+
+  /** Runs the tests at least this often and this long. Every run must pass. */
+  record WatchSuite(int runs, long nanos) implements OfSuite {
+    /** The same watch as after a fault. */
+    public static final WatchSuite USUAL = new WatchSuite(0, 0);
+  }
+
+  /** Stops the stack, expects the tests to fail, and ends the trial. */
+  record FailSuite() implements OfSuite {}
 
   /** Restarts containers gracefully, each with a new address. */
   record Move(List<String> nodes) implements WalkStep {

@@ -160,7 +160,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
                 .formatted(fault, String.join(", ", FAULTS)));
       }
     }
-    if (faults.stream().noneMatch(WAYS::contains)) {
+    if (faults.stream().noneMatch(WAYS::contains) && (cell.isEmpty() || faults.isEmpty())) {
       faults.addAll(0, USUAL);
     }
     Kind kind =

@@ -6,6 +6,7 @@ import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.Event;
@@ -72,7 +73,7 @@ public final class CommandChecker implements Checker {
     return switch (result.outcome()) {
       case RECOVERED, RECOVERED_AFTER_CRASH ->
           new Verdict.Valid(result.words(), findings, List.of());
-      case UNCLEAR, UNUSABLE_TESTS -> new Verdict.Unknown(result.words());
+      case UNCLEAR, UNUSABLE_TESTS, CANNOT_FAIL -> new Verdict.Unknown(result.words());
       case BROKEN ->
           new Verdict.Invalid(
               result.words(),

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.Recorder;
+import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.harness.walk.TestCommand;

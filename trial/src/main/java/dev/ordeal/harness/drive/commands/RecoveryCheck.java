@@ -1,275 +1,263 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.commands.RecoveryResult.Outcome;
-import dev.ordeal.harness.drive.commands.SuiteRunner.Run;
-import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.ControlRule;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryRule;
+import dev.ordeal.harness.recovery.Rule;
+import dev.ordeal.harness.recovery.ServiceFault;
+import dev.ordeal.harness.recovery.StartRule;
 import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Cluster;
-import dev.ordeal.report.secret.Secrets;
-import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Judges a stack by its ordinary tests, which must pass twice in a row before the faults, and again
- * after them. One pass could have met only the healthy one of two replicas.
+ * Runs a stack's ordinary tests and restarts its services, as the {@link Rule}s of recovery ask.
  */
-public final class RecoveryCheck implements StepRunner {
-  private static final long SECOND = 1_000_000_000L;
-  private static final Duration AFTER_RESTART = Duration.ofSeconds(30);
-
-  /** A run hangs if it takes three times as long as it did without faults, and this much more. */
-  private static final Duration SLACK = Duration.ofSeconds(30);
-
-  private final RunningTrial trial;
+final class RecoveryCheck implements OwnTests {
+  private final TestSuite suite;
   private final Settings settings;
-  private final Runnable endTrial;
-  private final CommandHistory history;
-  private final SuiteRunner tests;
-  private final Duration limit;
-  private Duration runLimit;
-  private long usualNanos;
-  private long faultsFromNanos;
-  private long healedNanos;
-  private boolean hasPassed;
+  private RunningTrial trial;
+  private Driving driver;
+  private CommandHistory history;
+  private SuiteRunner tests;
+  private ServiceExits exits;
+  private Optional<Baseline> baseline = Optional.empty();
+  private long lastRunNanos;
+
+  /** Since when the stack is known to work, and the steps that were taken until then. */
+  private long soundNanos;
+
+  private int soundSteps;
+  private final List<Observation> runsInFaults = new ArrayList<>();
   private boolean passedInFault;
 
-  /** The first run that failed after the faults had begun. */
-  private Optional<Run> firstFailed = Optional.empty();
+  /** The result of the last step that checked the stack. */
+  private Optional<RecoveryResult> checked = Optional.empty();
 
-  public RecoveryCheck(RunningTrial trial, Settings settings, Runnable endTrial) {
-    this.trial = trial;
+  RecoveryCheck(TestSuite suite, Settings settings) {
+    this.suite = suite;
     this.settings = settings;
-    this.endTrial = endTrial;
-    this.history = new CommandHistory(trial.recorder());
-    this.tests = new SuiteRunner(trial, history);
-    this.limit = settings.get(CommandWorkload.RECOVERY_LIMIT);
-    this.runLimit = settings.get(CommandWorkload.LIMIT);
   }
 
   private long now() {
     return trial.scheduler().now();
   }
 
-  /** Calls back once the tests pass without faults; otherwise it ends the trial. */
-  public void before(Runnable then) {
-    healedNanos = now();
-    retry(
-        now(),
-        settings.get(CommandWorkload.SETUP_LIMIT),
-        (first, second) -> {
-          usualNanos = second.nanos();
-          runLimit = SLACK.plusSeconds(3 * usualNanos / SECOND);
-          faultsFromNanos = now();
-          firstFailed = Optional.empty();
-          then.run();
-        },
-        error ->
-            end(
-                Outcome.UNUSABLE_TESTS,
-                (hasPassed
-                        ? "The tests are flaky or cannot run twice. Without any fault they passed, but never twice in a row: "
-                        : "The tests fail without any fault: ")
-                    + error
-                    + ".",
-                ""));
+  @Override
+  public void begin(RunningTrial trial, Optional<Walk> walk, Driving driver) {
+    this.trial = trial;
+    this.driver = driver;
+    history = new CommandHistory(trial.recorder());
+    tests = new SuiteRunner(trial, history, suite.checks());
+    exits = new ServiceExits((Containers) trial.deployment());
+    follow(
+        new StartRule(now(), settings.get(CommandWorkload.SETUP_LIMIT)),
+        result -> started(result, walk));
+  }
+
+  private void started(RecoveryResult result, Optional<Walk> walk) {
+    if (result.outcome().isPass()) {
+      baseline = Optional.of(new Baseline(lastRunNanos, exits.watchRunning()));
+      soundNanos = now();
+      driver.beginFaults(walk);
+    } else {
+      end(result);
+    }
   }
 
   @Override
   public void take(WalkStep step, Runnable then) {
-    boolean waits = ((WalkStep.RunSuite) step).waits();
-    run(
-        done -> {
-          passedInFault |=
-              done.error().isEmpty()
-                  && !trial.nemesis().inForce().isEmpty()
-                  && trial.nemesis().changedAtNanos() <= done.beganNanos();
-          if (waits) {
-            then.run();
-          }
-        });
-    if (!waits) {
-      then.run();
-    }
-  }
-
-  /** Decides the trial, and ends it. No fault may be in force. */
-  public void after() {
-    healedNanos = Math.max(faultsFromNanos, trial.nemesis().changedAtNanos());
-    hasPassed = false;
-    retry(now(), limit, (first, second) -> recovered(first), this::findBlame);
-  }
-
-  private void recovered(Run first) {
-    long nanos = first.beganNanos() - healedNanos + Math.max(0, first.nanos() - usualNanos);
-    String crashes = crashes();
-    end(
-        new RecoveryResult(
-            crashes.isEmpty() ? Outcome.RECOVERED : Outcome.RECOVERED_AFTER_CRASH,
-            nanos / 1_000_000,
-            "The tests passed again within %s s.%s".formatted(nanos / SECOND + 1, crashes),
-            "",
-            passedInFault));
-  }
-
-  private String crashes() {
-    return trial.deployment() instanceof SimulatedPrograms programs
-        ? programs.crashesSince(faultsFromNanos).stream()
-            .map(words -> " " + Secrets.masked(words) + ".")
-            .collect(Collectors.joining())
-        : "";
-  }
-
-  private void findBlame(String error) {
-    String words =
-        "the tests still failed %s after the last fault: %s.%s"
-            .formatted(Durations.text(limit), error, crashes());
-    if (trial.nemesis().changedAtNanos() < faultsFromNanos) {
-      end(
-          Outcome.UNUSABLE_TESTS,
-          "The tests stopped passing without any fault: " + error + ".",
-          "");
-    } else if (hasPassed) {
-      end(
-          Outcome.UNCLEAR,
-          "The tests are flaky, or the stack has recovered only in part. Some runs passed, but "
-              + words,
-          "");
+    if (step instanceof WalkStep.RunSuite run) {
+      tests.run(
+          runLimit(),
+          done -> {
+            ranInFault(done);
+            if (run.waits()) {
+              then.run();
+            }
+          });
+      if (!run.waits()) {
+        then.run();
+      }
+    } else if (step instanceof WalkStep.WatchSuite watch) {
+      follow(new ControlRule(baseline.orElseThrow(), watch, now()), result -> goOn(result, then));
+    } else if (step instanceof WalkStep.AwaitSuite) {
+      tests.whenIdle(() -> follow(recovery(List.of()), result -> goOn(result, then)));
+    } else if (hasNewFaults()) {
+      tests.whenIdle(
+          () -> follow(recovery(suspects()), result -> goOn(result, this::runWhileDown)));
     } else {
-      restartInTurn(
-          ServicesTarget.servicesOf(trial.target()).iterator(),
-          words,
-          () -> blameStoredState(words, error));
+      runWhileDown();
     }
   }
 
-  /** Looks for the service that is stuck. These restarts are not faults of the history. */
-  private void restartInTurn(
-      Iterator<ServicesTarget.Service> rest, String words, Runnable otherwise) {
-    if (!rest.hasNext()) {
-      otherwise.run();
+  private void ranInFault(Observation run) {
+    runsInFaults.add(run);
+    passedInFault |=
+        run.testError().isEmpty()
+            && !trial.nemesis().inForce().isEmpty()
+            && trial.nemesis().changedAtNanos() <= run.beganNanos();
+  }
+
+  private void goOn(RecoveryResult result, Runnable then) {
+    if (!result.outcome().isPass()) {
+      end(result);
       return;
     }
-    ServicesTarget.Service service = rest.next();
-    Set<String> nodes = new LinkedHashSet<>(service.nodes());
-    Cluster cluster = trial.deployment().cluster();
-    Runnable check =
-        () ->
-            retry(
-                now(),
-                AFTER_RESTART,
-                (first, second) ->
-                    end(
-                        Outcome.BROKEN,
-                        "No recovery: %s They passed once %s was restarted."
-                            .formatted(words, service.name()),
-                        "no recovery without a restart of " + service.name()),
-                error -> restartInTurn(rest, words, otherwise));
-    whenDone(cluster.kill(nodes), killed -> whenDone(cluster.start(nodes), started -> check.run()));
+    checked = Optional.of(result);
+    soundNanos = now();
+    soundSteps = driver.taken().size();
+    runsInFaults.clear();
+    passedInFault = false;
+    then.run();
   }
 
   /**
-   * No restart has helped, so the cause is in files: the stack's damage, or the tests' leftovers.
+   * Any command fails in a stopped container, so the service that runs the tests stays up if there
+   * are others.
    */
-  private void blameStoredState(String words, String error) {
-    Run first = firstFailed.orElseThrow();
-    // Even a late run can be interrupted, by a stale connection. Later runs then fail in another
-    // way.
-    boolean wereUndisturbed =
-        TestSuite.of(trial.target()).orElseThrow().isOfHealth()
-            || (first.beganNanos() - healedNanos >= limit.toNanos() / 2
-                && withoutNumbers(first.error().orElseThrow()).equals(withoutNumbers(error)));
+  private void runWhileDown() {
+    List<Service> others = services().stream().filter(each -> !suite.runsIn(each.name())).toList();
+    List<Service> stopped = others.isEmpty() || suite.isOfHealth() ? services() : others;
     whenDone(
-        trial.deployment().unready(trial.deployment().cluster().nodes()),
-        down -> {
-          if (wereUndisturbed || !down.isEmpty()) {
-            end(
-                Outcome.BROKEN,
-                "No recovery: " + words + " No restart helped.",
-                "no recovery, " + withoutNumbers(error));
+        trial.deployment().cluster().kill(nodes(stopped)),
+        () ->
+            tests.run(
+                runLimit(),
+                run ->
+                    end(ControlRule.whileDown(run, stopped.stream().map(Service::name).toList()))));
+  }
+
+  /** The final phase would wait for the nodes, and so hide how long the recovery takes. */
+  @Override
+  public void afterWalk(Runnable heal) {
+    conclude();
+  }
+
+  @Override
+  public void conclude() {
+    if (hasNewFaults()) {
+      tests.whenIdle(() -> follow(recovery(suspects()), this::end));
+    } else if (checked.isPresent() && newSteps().isEmpty()) {
+      end(checked.get());
+    } else {
+      follow(new ControlRule(baseline.orElseThrow(), WalkStep.WatchSuite.USUAL, now()), this::end);
+    }
+  }
+
+  private boolean hasNewFaults() {
+    return trial.nemesis().changedAtNanos() >= soundNanos;
+  }
+
+  private Rule recovery(List<String> suspects) {
+    RecoveryRule.Faults faults =
+        new RecoveryRule.Faults(
+            soundNanos,
+            Math.max(soundNanos, trial.nemesis().changedAtNanos()),
+            List.copyOf(runsInFaults),
+            exits.look(),
+            passedInFault);
+    return new RecoveryRule(
+        baseline.orElseThrow(),
+        faults,
+        settings.get(CommandWorkload.RECOVERY_LIMIT),
+        suspects,
+        suite.isOfHealth());
+  }
+
+  private List<Service> services() {
+    return ServicesTarget.servicesOf(trial.target());
+  }
+
+  private List<WalkStep> newSteps() {
+    return driver.taken().stream().skip(soundSteps).toList();
+  }
+
+  /** Those that depend on a faulted service come first. */
+  private List<String> suspects() {
+    List<String> faulted = ServiceFault.hitBy(trial.target(), newSteps());
+    return services().stream()
+        .sorted(Comparator.comparing(each -> Collections.disjoint(each.dependencies(), faulted)))
+        .map(Service::name)
+        .toList();
+  }
+
+  private Duration runLimit() {
+    return baseline.map(Baseline::runLimit).orElse(settings.get(CommandWorkload.LIMIT));
+  }
+
+  private void follow(Rule rule, Consumer<RecoveryResult> then) {
+    tests.run(
+        runLimit(),
+        run -> {
+          lastRunNanos = run.endedNanos() - run.beganNanos();
+          Rule.Next next = rule.after(run.with(exits.look()));
+          if (next instanceof Rule.Done done) {
+            then.accept(done.result());
           } else {
-            end(
-                Outcome.UNCLEAR,
-                "The stack has lost data, or the tests stumble over their own interrupted run. No restart helped, and "
-                    + words,
-                "");
+            carryOut(next, () -> follow(rule, then));
           }
         });
   }
 
-  private static String withoutNumbers(String error) {
-    return error.replaceAll("\\S*\\d\\S*", "").replaceAll("\\s+", " ").strip();
+  private void carryOut(Rule.Next next, Runnable then) {
+    if (next instanceof Rule.RunAt run) {
+      trial.scheduler().schedule(Math.max(now(), run.nanos()), then);
+    } else if (next instanceof Rule.Restart restart) {
+      Set<String> nodes =
+          nodes(services().stream().filter(each -> each.name().equals(restart.service())).toList());
+      Cluster cluster = trial.deployment().cluster();
+      whenDone(cluster.kill(nodes), () -> whenDone(cluster.start(nodes), then));
+    } else {
+      // A trigger counts from the start of the trial, so it would not come again.
+      driver.take(
+          newSteps().stream()
+              .filter(step -> !(step instanceof WalkStep.FailSuite))
+              .map(WalkStep::action)
+              .toList(),
+          then);
+    }
   }
 
-  private <T> void whenDone(CompletionStage<T> work, Consumer<T> then) {
+  private static Set<String> nodes(List<Service> services) {
+    return services.stream()
+        .flatMap(each -> each.nodes().stream())
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private void whenDone(CompletionStage<?> work, Runnable then) {
     work.whenComplete(
         (result, failure) ->
-            trial.scheduler().execute(() -> then.accept(work.toCompletableFuture().join())));
-  }
-
-  /**
-   * Runs the tests with growing pauses, until two runs in a row pass or a run that began after the
-   * time has failed.
-   */
-  private void retry(
-      long fromNanos, Duration time, BiConsumer<Run, Run> passed, Consumer<String> failed) {
-    long deadline = fromNanos + time.toNanos();
-    Consumer<Run> again =
-        last -> {
-          if (last.beganNanos() >= deadline) {
-            failed.accept(last.error().orElseThrow());
-          } else {
-            long pause =
-                Math.min(Math.max(SECOND, (now() - fromNanos) / 2), Math.max(0, deadline - now()));
-            trial.scheduler().schedule(now() + pause, () -> retry(fromNanos, time, passed, failed));
-          }
-        };
-    run(
-        first -> {
-          if (first.error().isPresent()) {
-            again.accept(first);
-            return;
-          }
-          hasPassed = true;
-          run(
-              second ->
-                  second
-                      .error()
-                      .ifPresentOrElse(
-                          error -> again.accept(second), () -> passed.accept(first, second)));
-        });
-  }
-
-  private void run(Consumer<Run> then) {
-    tests.run(
-        runLimit,
-        done -> {
-          if (done.error().isPresent() && firstFailed.isEmpty()) {
-            firstFailed = Optional.of(done);
-          }
-          then.accept(done);
-        });
-  }
-
-  private void end(Outcome outcome, String words, String cause) {
-    end(
-        new RecoveryResult(
-            outcome, (now() - healedNanos) / 1_000_000, words, cause, passedInFault));
+            trial
+                .scheduler()
+                .execute(
+                    () -> {
+                      work.toCompletableFuture().join();
+                      then.run();
+                    }));
   }
 
   private void end(RecoveryResult result) {
     history.recovered(result);
-    endTrial.run();
+    driver.endTrial();
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.report.secret.Secrets;
@@ -22,9 +23,6 @@ final class SuiteRunner {
   private static final int LINES_OF_ERROR = 3;
   private static final int ERROR_CHARS = 300;
 
-  /** A run that has ended; it has passed if it has no error. */
-  record Run(long beganNanos, long nanos, Optional<String> error) {}
-
   private record Part(String name, Containers.Container container, TestSuite.Check check) {}
 
   private final Scheduler scheduler;
@@ -32,10 +30,10 @@ final class SuiteRunner {
   private final List<Part> parts = new ArrayList<>();
   private final Deque<Runnable> queue = new ArrayDeque<>();
 
-  SuiteRunner(RunningTrial trial, CommandHistory history) {
+  SuiteRunner(RunningTrial trial, CommandHistory history, List<TestSuite.Check> checks) {
     this.scheduler = trial.scheduler();
     this.history = history;
-    for (TestSuite.Check check : TestSuite.of(trial.target()).orElseThrow().checks()) {
+    for (TestSuite.Check check : checks) {
       new TestContainers((Containers) trial.deployment())
           .byName()
           .forEach(
@@ -48,25 +46,42 @@ final class SuiteRunner {
   }
 
   /** Runs the tests once earlier runs have ended. A command that exceeds the limit is killed. */
-  void run(Duration limit, Consumer<Run> then) {
-    queue.add(
+  void run(Duration limit, Consumer<Observation> then) {
+    enqueue(
         () -> {
           long began = scheduler.now();
           runFrom(
               0,
               limit,
-              error -> {
-                queue.remove();
-                Optional.ofNullable(queue.peek()).ifPresent(Runnable::run);
-                then.accept(new Run(began, scheduler.now() - began, error));
+              (output, error) -> {
+                next();
+                then.accept(new Observation(began, scheduler.now(), error, output, List.of()));
               });
         });
+  }
+
+  /** Calls back once earlier runs have ended, and their callers have heard so. */
+  void whenIdle(Runnable then) {
+    enqueue(
+        () -> {
+          next();
+          scheduler.execute(then);
+        });
+  }
+
+  private void enqueue(Runnable work) {
+    queue.add(work);
     if (queue.size() == 1) {
-      queue.element().run();
+      work.run();
     }
   }
 
-  private void runFrom(int index, Duration limit, Consumer<Optional<String>> then) {
+  private void next() {
+    queue.remove();
+    Optional.ofNullable(queue.peek()).ifPresent(Runnable::run);
+  }
+
+  private void runFrom(int index, Duration limit, BiConsumer<String, Optional<String>> then) {
     Part part = parts.get(index);
     int process = history.beginSuite(part.name);
 
@@ -80,7 +95,7 @@ final class SuiteRunner {
           Optional<String> error = problem.map(words -> words + lastLines(shown));
           history.endSuite(process, part.name, shown, error);
           if (error.isPresent() || index + 1 == parts.size()) {
-            then.accept(error);
+            then.accept(shown, error);
           } else {
             runFrom(index + 1, limit, then);
           }

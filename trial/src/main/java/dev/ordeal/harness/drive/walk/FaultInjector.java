@@ -103,6 +103,7 @@ public class FaultInjector {
   protected FaultInjector(RunningTrial trial) {
     this.deployment = trial.deployment();
     this.nemesis = trial.nemesis();
+    this.numbers = nemesis.highestNumber();
     this.cluster =
         deployment.trace().isPresent() && deployment.cluster() instanceof MachineCluster<?> machines
             ? machines.prompt()

@@ -240,7 +240,7 @@ public final class Walker implements Walk.Position {
       long until = trial.recorder().schedulerTime(later(pause.nanos()));
       ((SimulatedPrograms) trial.deployment()).pauseClients(until);
       trial.scheduler().schedule(until, then);
-    } else if (step instanceof WalkStep.Run || step instanceof WalkStep.RunSuite) {
+    } else if (step instanceof WalkStep.Run || step instanceof WalkStep.OfSuite) {
       commands.orElseThrow().take(step, then);
     } else if (step instanceof WalkStep.Move) {
       each(step.nodes(), faults::move, then);

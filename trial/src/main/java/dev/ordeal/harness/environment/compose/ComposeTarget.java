@@ -59,6 +59,9 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   /** The setting that names the {@link TestSuite}. It decides which services are nodes. */
   public static final String TESTS = "tests";
 
+  /** How long a migration may take. */
+  public static final Duration JOB_LIMIT = Duration.ofMinutes(5);
+
   private static final Pattern NODE = Pattern.compile("(?<![\\w\\\\-])n\\d+\\b");
 
   private final Target clients;
@@ -261,7 +264,8 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
                   nodes,
                   !kinds.get(service.kind()).equals(nodes),
                   service.restartPolicy().afterSuccess(),
-                  service.hasFixedAddress());
+                  service.hasFixedAddress(),
+                  service.dependencies().stream().map(ComposeService.Dependency::service).toList());
             })
         .toList();
   }
@@ -340,7 +344,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
         .toList();
   }
 
-  /** Adds the time that Compose may spend waiting for health checks. */
+  /**
+   * Adds the time that Compose may spend waiting for health checks, and for the jobs of a stack
+   * with tests.
+   */
   @Override
   public Duration startLimit() {
     List<String> awaited = stack.awaited(ComposeService.Condition.SERVICE_HEALTHY);
@@ -350,7 +357,11 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
             service ->
                 service.health().appliedTo(simulated.image(service.name()).config()).stream())
         .map(ImageConfig.HealthCheck::interval)
-        .reduce(clients.startLimit(), Duration::plus);
+        .reduce(
+            clients
+                .startLimit()
+                .plus(suite.isPresent() && !jobs().isEmpty() ? JOB_LIMIT : Duration.ZERO),
+            Duration::plus);
   }
 
   @Override

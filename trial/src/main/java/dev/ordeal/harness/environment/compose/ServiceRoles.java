@@ -85,6 +85,24 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
                 state -> state.finished() || runsTests(state) || !state.openPorts().isEmpty());
   }
 
+  /** Returns whether a stack with tests has a container that may be a slow job. */
+  public boolean mayHaveJob() {
+    return target.suite().isPresent()
+        && states.stream()
+            .anyMatch(
+                state ->
+                    !state.finished()
+                        && !runsTests(state)
+                        && state.openPorts().isEmpty()
+                        && !target
+                            .layout()
+                            .all()
+                            .get(state.host())
+                            .service()
+                            .restartPolicy()
+                            .afterSuccess());
+  }
+
   private boolean runsTests(ServiceState state) {
     return state.hasTestCommands()
         || target

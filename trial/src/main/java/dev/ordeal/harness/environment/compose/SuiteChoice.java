@@ -102,11 +102,8 @@ record SuiteChoice(ComposeFile file, Stack stack, Function<String, ImageConfig> 
         List.of(new TestSuite.Command(name, words)),
         Optional.of(name).filter(any -> isOwn),
         false,
-        "%s service %s judges recovery. All its runs share one container%s"
-            .formatted(
-                parts.length == 2 ? "your command in" : "the command of",
-                name,
-                isOwn ? ", which runs 'sleep' meanwhile" : ""));
+        "%s service %s judges recovery. All its runs share one container"
+            .formatted(parts.length == 2 ? "your command in" : "the command of", name));
   }
 
   String onDocker(String value, TestSuite suite) {

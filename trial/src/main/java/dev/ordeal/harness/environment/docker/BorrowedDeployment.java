@@ -104,6 +104,13 @@ final class BorrowedDeployment implements Deployment, Containers {
   }
 
   @Override
+  public List<Containers.Status> statuses() {
+    return containers.stream()
+        .map(each -> each.status(each.node().map(exits::crashes).orElse(List.of())))
+        .toList();
+  }
+
+  @Override
   public String move(String node) {
     return borrowed.move(node);
   }

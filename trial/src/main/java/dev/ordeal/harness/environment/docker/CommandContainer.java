@@ -1,12 +1,14 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,5 +78,22 @@ record CommandContainer(
       throw new IllegalStateException(
           "cannot read the SDK output of %s: %s".formatted(service, e), e);
     }
+  }
+
+  Containers.Status status(List<String> crashes) {
+    InspectContainerResponse.ContainerState state =
+        client.inspectContainerCmd(id).exec().getState();
+    Containers.Life life =
+        Boolean.TRUE.equals(state.getRestarting())
+            ? Containers.Life.RESTARTING
+            : Boolean.TRUE.equals(state.getRunning())
+                ? Containers.Life.RUNNING
+                : Containers.Life.STOPPED;
+    long upNanos =
+        life == Containers.Life.RUNNING
+            ? Duration.between(Instant.parse(state.getStartedAt()), Instant.now()).toNanos()
+            : 0;
+    return new Containers.Status(
+        service, life, Math.max(0, upNanos), state.getExitCodeLong().intValue(), crashes);
   }
 }

@@ -3,8 +3,15 @@ package dev.ordeal.harness.environment.docker;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.harness.target.IdleProgram;
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.simulator.Architecture;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +39,8 @@ final class CommandContainers implements AutoCloseable {
   }
 
   private static EnvironmentException noFolder(IOException e) {
-    return new EnvironmentException("cannot create a folder for SDK output: " + e, e);
+    return new EnvironmentException(
+        "cannot create the files that the containers of tests mount: " + e, e);
   }
 
   /**
@@ -48,12 +56,35 @@ final class CommandContainers implements AutoCloseable {
         service
             .withArrayProperty("volumes")
             .add(folders.add(each.getKey()) + ":" + Containers.SDK_FOLDER + ":z");
+        if (suite.flatMap(TestSuite::ownService).equals(Optional.of(each.getKey()))) {
+          service
+              .withArrayProperty("volumes")
+              .add(idleProgram() + ":" + IdleProgram.PATH + ":ro,z");
+        }
       } catch (IOException e) {
         throw noFolder(e);
       }
       Containers.sdkVariables(Containers.SDK_FOLDER)
           .forEach(service.withObjectProperty("environment")::put);
     }
+  }
+
+  /** It lies in the cache, since the temporary folder may not allow programs. */
+  private Path idleProgram() throws IOException {
+    String engine = project.client().versionCmd().exec().getArch();
+    Architecture processor =
+        Architecture.named(engine)
+            .orElseThrow(
+                () -> new IOException("a service of tests needs amd64 or arm64, not " + engine));
+    Path file = Files.createDirectories(UserCache.folder("idle")).resolve(engine).toAbsolutePath();
+    if (!Files.isRegularFile(file)) {
+      Path draft =
+          Files.write(
+              Files.createTempFile(file.getParent(), engine, ".draft"), IdleProgram.of(processor));
+      Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rwxr-xr-x"));
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+    return file;
   }
 
   /** Returns all containers, once they are created. */

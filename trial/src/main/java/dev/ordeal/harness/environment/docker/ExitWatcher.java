@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -16,12 +18,17 @@ import org.slf4j.LoggerFactory;
 final class ExitWatcher implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ExitWatcher.class);
 
-  private record Exit(String node, String words) {}
+  private record Exit(String node, boolean isError, String how) {
+    String words() {
+      return node + " exited by itself with " + how;
+    }
+  }
 
   private final Map<String, NodeContainer> byContainer = new HashMap<>();
   private final Consumer<String> started;
   private final List<ResultCallback.Adapter<Event>> events;
   private final List<Exit> exits = new CopyOnWriteArrayList<>();
+  private final Set<String> outOfMemory = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /**
@@ -41,7 +48,7 @@ final class ExitWatcher implements AutoCloseable {
         .eventsCmd()
         .withContainerFilter(byContainer.keySet().toArray(String[]::new))
         .withEventTypeFilter(EventType.CONTAINER)
-        .withEventFilter("die", "start")
+        .withEventFilter("die", "start", "oom")
         .exec(
             new ResultCallback.Adapter<>() {
               @Override
@@ -49,6 +56,8 @@ final class ExitWatcher implements AutoCloseable {
                 NodeContainer process = byContainer.get(event.getActor().getId());
                 if ("start".equals(event.getAction())) {
                   started.accept(process.node());
+                } else if ("oom".equals(event.getAction())) {
+                  outOfMemory.add(process.node());
                 } else {
                   ended(process, event);
                 }
@@ -67,21 +76,29 @@ final class ExitWatcher implements AutoCloseable {
 
   private void ended(NodeContainer process, Event event) {
     Map<String, String> attributes = event.getActor().getAttributes();
+    String memory = outOfMemory.remove(process.node()) ? " (out of memory)" : "";
     if (!process.exitWasExpected()) {
-      String exit =
-          process.node()
-              + " exited by itself with exit code "
-              + attributes.get("exitCode")
-              + ": "
-              + process.logs().lastLine(process.container());
-      log.warn(exit);
-      exits.add(new Exit(process.node(), exit));
+      String code = attributes.get("exitCode");
+      Exit exit =
+          new Exit(
+              process.node(),
+              !"0".equals(code),
+              "exit code " + code + memory + ": " + process.logs().lastLine(process.container()));
+      log.warn(exit.words());
+      exits.add(exit);
     }
   }
 
   /** Describes each exit that neither a fault nor the harness caused. */
   List<String> endings() {
     return exits.stream().map(Exit::words).toList();
+  }
+
+  List<String> crashes(String node) {
+    return exits.stream()
+        .filter(exit -> exit.node().equals(node) && exit.isError())
+        .map(Exit::how)
+        .toList();
   }
 
   int count(String node) {

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -82,19 +81,10 @@ final class ComposeUp {
     return target.suite().isPresent();
   }
 
-  List<String> crashesSince(long nanos) {
-    Map<String, String> first = new TreeMap<>();
-    replicas.forEach(
-        (host, replica) ->
-            machines
-                .apply(host)
-                .crashSince(nanos)
-                .ifPresent(
-                    how ->
-                        first.putIfAbsent(
-                            replica.service().name(),
-                            replica.service().name() + " crashed with " + how)));
-    return List.copyOf(first.values());
+  List<Containers.Status> statuses() {
+    return replicas.keySet().stream()
+        .map(host -> machines.apply(host).status(serviceOn(host)))
+        .toList();
   }
 
   List<Connection> connections() {
@@ -288,13 +278,14 @@ final class ComposeUp {
     ServiceRoles roles = new ServiceRoles(target, states());
     long since = roles.states().equals(before) ? changedAt : loop.now();
     long limit = target.startLimit().toNanos();
+    long patience = roles.mayHaveJob() ? Math.max(limit, ComposeTarget.JOB_LIMIT.toNanos()) : limit;
     boolean isQuiet =
-        loop.now() - since >= (roles.areLikely() ? QUIET_NANOS : limit)
+        loop.now() - since >= (roles.areLikely() ? QUIET_NANOS : patience)
             && unstarted().findAny().isEmpty();
     if (roles.areClear()
         || isQuiet
         || !failures().isEmpty()
-        || loop.now() >= Liveness.CONFIRMING_FACTOR * limit) {
+        || loop.now() >= Liveness.CONFIRMING_FACTOR * patience) {
       loop.stop();
     } else {
       loop.after(POLL_NANOS, () -> watch(roles.states(), since));

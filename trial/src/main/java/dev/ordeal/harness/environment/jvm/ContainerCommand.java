@@ -2,7 +2,9 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.MountSource;
+import dev.ordeal.harness.target.IdleProgram;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.LinuxProgram;
@@ -41,6 +43,10 @@ record ContainerCommand(ContainerSpec spec, Host host, KeptDisks disks) implemen
   }
 
   private void writeFiles() throws IOException {
+    if (spec.command().contains(IdleProgram.PATH)) {
+      new LinuxHost(host)
+          .write(IdleProgram.PATH, IdleProgram.of(Architecture.current().orElseThrow()), 0755);
+    }
     for (Map.Entry<String, MountSource.Text> file : spec.files().entrySet()) {
       MountSource.Text text = file.getValue();
       new LinuxHost(host)

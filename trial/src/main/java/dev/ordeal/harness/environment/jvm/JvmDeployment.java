@@ -580,8 +580,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
-  public List<String> crashesSince(long nanos) {
-    return compose.map(services -> services.crashesSince(nanos)).orElse(List.of());
+  public List<Containers.Status> statuses() {
+    return compose.map(ComposeUp::statuses).orElse(List.of());
   }
 
   @Override

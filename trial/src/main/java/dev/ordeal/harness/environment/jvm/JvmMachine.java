@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.container.ContainerSpec;
@@ -22,10 +23,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** A simulated host that runs one node of a target, as its launch command says. */
@@ -51,7 +50,7 @@ final class JvmMachine implements Machine {
   /** A log of process starts and unprompted exits, which the history does not record. */
   private final StringBuilder lives = new StringBuilder();
 
-  private final NavigableMap<Long, String> crashes = new TreeMap<>();
+  private final List<String> crashes = new ArrayList<>();
   private final NodeDamage damage = new NodeDamage();
   private boolean keptDown;
   private boolean isService;
@@ -156,8 +155,13 @@ final class JvmMachine implements Machine {
         && host.disk().trouble().affectedCalls() == diskErrorsAtStart;
   }
 
-  Optional<String> crashSince(long nanos) {
-    return crashes.tailMap(nanos).values().stream().findFirst();
+  Containers.Status status(String service) {
+    Containers.Life life =
+        host.isRunning()
+            ? Containers.Life.RUNNING
+            : restarts.isPending() ? Containers.Life.RESTARTING : Containers.Life.STOPPED;
+    return new Containers.Status(
+        service, life, loop.now() - restarts.startedAt(), exitCode, List.copyOf(crashes));
   }
 
   Optional<String> restartsInWords() {
@@ -365,7 +369,7 @@ final class JvmMachine implements Machine {
     noteLife(ProcessMark.simulatedExit(code, cause));
     lastWords = "exit code " + code;
     if (isService && code != 0) {
-      crashes.put(loop.now(), lastWords + lastException().map(": "::concat).orElse(""));
+      crashes.add(lastWords + lastException().map(": "::concat).orElse(""));
     }
     damage.exited();
     command.container().ifPresent(container -> restarts.ended(container.restart(), code));

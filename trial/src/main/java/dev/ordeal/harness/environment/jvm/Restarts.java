@@ -55,6 +55,10 @@ final class Restarts {
     }
   }
 
+  long startedAt() {
+    return startedAt;
+  }
+
   boolean isPending() {
     return pending.isPresent();
   }

@@ -53,7 +53,9 @@ final class RequestText {
         sent.stream().map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1)).toList();
     return (requests.isEmpty() ? Optional.<String>empty() : decoded(requests))
         .map(text -> new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
-        .map(text -> Secrets.masked(text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip()))
+        .map(
+            text ->
+                Secrets.masked(Secrets.masked(text).replaceAll("[\\s\\p{Cntrl}]+", " ").strip()))
         .filter(text -> !text.isEmpty())
         .map(text -> text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "…" : text);
   }

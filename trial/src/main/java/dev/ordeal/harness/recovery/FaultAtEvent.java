@@ -1,5 +1,9 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.harness.recovery;
 
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.RoleEvent;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;

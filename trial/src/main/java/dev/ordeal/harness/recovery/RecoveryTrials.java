@@ -1,7 +1,10 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.harness.recovery;
 
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.ProbeSteps;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +28,11 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
     /** Faults that take no node out cannot wait for an event, and come amid the tests again. */
     AT_EVENT,
     TWICE,
-    WITH_ANOTHER
+    WITH_ANOTHER;
+
+    boolean hasOneFault() {
+      return this != TWICE && this != WITH_ANOTHER;
+    }
   }
 
   private static final List<Round> REPEATED =

@@ -1,5 +1,6 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.harness.recovery;
 
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.text.Json;
@@ -12,9 +13,18 @@ import java.util.Optional;
  * @param millis the time from the last fault until they passed, or until the check gave up
  * @param cause tells failures apart
  * @param passedInFault whether a whole run passed while a fault was in force
+ * @param runs how often the tests ran from the first fault on, before any restart
+ * @param settledMillis the time from the first fault until the result of those runs stopped
+ *     changing
  */
 public record RecoveryResult(
-    Outcome outcome, long millis, String words, String cause, boolean passedInFault) {
+    Outcome outcome,
+    long millis,
+    String words,
+    String cause,
+    boolean passedInFault,
+    int runs,
+    long settledMillis) {
   static final String FUNCTION = "recover";
 
   /** How the check ended. */
@@ -25,7 +35,31 @@ public record RecoveryResult(
     /** The tests keep failing, perhaps only because of what their own interrupted run has left. */
     UNCLEAR,
     /** The tests do not pass reliably even without a fault. */
-    UNUSABLE_TESTS
+    UNUSABLE_TESTS,
+    /** The tests pass while the stack is down. */
+    CANNOT_FAIL;
+
+    public boolean isPass() {
+      return this == RECOVERED || this == RECOVERED_AFTER_CRASH;
+    }
+
+    /** Returns whether the tests can judge no fault at all. */
+    public boolean isUnfit() {
+      return this == UNUSABLE_TESTS || this == CANNOT_FAIL;
+    }
+  }
+
+  /** Returns a result without any fault. */
+  public static RecoveryResult of(Outcome outcome, String words) {
+    return new RecoveryResult(outcome, 0, words, "", false, 0, 0);
+  }
+
+  /**
+   * Returns the step that must pass without a fault, before this failure is blamed on the fault.
+   */
+  public WalkStep.WatchSuite control() {
+    return new WalkStep.WatchSuite(
+        runs, (settledMillis * 1_000_000 / Watch.LENGTH + 2) * Watch.LENGTH);
   }
 
   /** Returns the result in a history, if its trial got that far. */
@@ -36,7 +70,7 @@ public record RecoveryResult(
         .map(event -> Json.JSON.convertValue(event.operation().value(), RecoveryResult.class));
   }
 
-  Operation asOperation() {
+  public Operation asOperation() {
     return new Operation(FUNCTION, null, Json.JSON.convertValue(this, Object.class));
   }
 }

@@ -1,8 +1,10 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.harness.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.walk.ProbeSteps;
+import dev.ordeal.harness.walk.StepText;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -10,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class RecoveryTrialsTests {
   private static final List<ServicesTarget.Service> SERVICES =
       List.of(
-          new ServicesTarget.Service("web", List.of("n1"), false, true, false),
-          new ServicesTarget.Service("db", List.of("n2"), false, true, false));
+          new ServicesTarget.Service("web", List.of("n1"), false, true, false, List.of()),
+          new ServicesTarget.Service("db", List.of("n2"), false, true, false, List.of()));
 
   private static List<String> lines(int number, boolean hasClients) {
     RecoveryTrials trials =

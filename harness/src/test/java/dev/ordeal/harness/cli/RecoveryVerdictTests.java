@@ -1,0 +1,156 @@
+package dev.ordeal.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.environment.docker.TestEngine;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Searches variants of {@code samples/recovery} that invite a false pass or a false blame. */
+@Tag("recovery")
+class RecoveryVerdictTests {
+  private static final String FIXED =
+      "../samples/recovery/compose.yml,../samples/recovery/fixed.yml";
+  private static final String WORKER =
+      "worker: {image: 'debian:bookworm-slim', command: [bash, -c, 'sleep 1; %s'], restart: '%s'}";
+  private static final String HEARTBEAT =
+      "until exec 3<>/dev/tcp/counter/7000; do sleep 1; done; read <&3; sleep 20; exit 1";
+  private static final String STUCK = "web: {environment: {RECONNECT: ''}%s}\n";
+
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void find_the_tools() {
+    TestEngine.engine();
+    Needs.jdk25(SimulatorJvm::find);
+  }
+
+  private String files(String services) throws IOException {
+    return FIXED
+        + ","
+        + Files.writeString(folder.resolve("more.yml"), "services:\n" + services.indent(2));
+  }
+
+  private Result explore(String services, String options) throws IOException {
+    return Result.of(
+        "explore --compose=%s --seed=1 --threads=1 --set=recovery-limit=4s --store=%s %s"
+            .formatted(files(services), folder, options)
+            .split(" ", -1));
+  }
+
+  private static String tests(String script) {
+    return "tests: {command: [bash, -c, 'echo >>/runs; runs=$$(wc -l </runs); " + script + "']}";
+  }
+
+  private static String scenario(String files, String services, String steps) {
+    return "target test-commands compose=\"%s\" services=\"%s\" client-services=\"%2$s\" tests=\"tests\"\nworkload test-commands recovery-limit=\"4s\"\nnodes %s\n%s\n"
+        .formatted(files, services, services.split(",", -1).length, steps);
+  }
+
+  static Stream<Arguments> kills() {
+    String idle = WORKER.formatted("sleep 9999", "no");
+    return Stream.of(
+        Arguments.of(WORKER.formatted(HEARTBEAT, "no"), 1, "worker stays down after exit code 1"),
+        Arguments.of(WORKER.formatted(HEARTBEAT, "always"), 0, "worker crashed with exit code 1"),
+        Arguments.of(
+            STUCK.formatted(", command: [sh, -c, 'sleep 45; exec perl /app/web.pl']") + idle,
+            1,
+            "once web was restarted"),
+        Arguments.of(
+            idle
+                + "\n"
+                + tests("bash /app/smoke.sh || touch /lost; [ ! -e /lost ] || ((runs % 3))"),
+            1,
+            "errors kept returning"),
+        Arguments.of(
+            idle
+                + "\ncounter: {command: [sh, -c, 'mkdir /once || sleep 20; exec perl /app/counter.pl']}",
+            0,
+            "without help but later than the limit"),
+        Arguments.of(
+            STUCK.formatted("")
+                + idle
+                + "\n"
+                + tests(
+                    "printf \"\\e[36mpassword\\e[0m=madeUp%s\\n\" Colour81x3; bash /app/smoke.sh"),
+            1,
+            "password=[masked]"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("kills")
+  void a_kill_is_judged_by_what_lasts(String services, int exitCode, String words)
+      throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("kill.scenario"),
+            scenario(files(services), "counter,web,worker", "wait 3s\nkill counter"));
+
+    Result result = Result.of("replay", file.toString(), "--store=" + folder);
+
+    assertThat(result.out() + result.err()).contains(words).doesNotContain("madeUpColour");
+    assertThat(result.exitCode()).isEqualTo(exitCode);
+  }
+
+  static Stream<Arguments> searches() {
+    String kills = "--nemesis=kill --seeds=4";
+    return Stream.of(
+        Arguments.of(tests("true"), kills, 2, "unable to fail"),
+        Arguments.of(tests("((runs != 7)) && bash /app/smoke.sh"), kills, 2, "are flaky"),
+        Arguments.of(tests("((runs < 5)) && bash /app/smoke.sh"), kills, 2, "rate-limited"),
+        Arguments.of("web: {}", "--nemesis=kill --seeds=3", 2, "A pass needs 4 cells"),
+        Arguments.of("web: {}", "--nemesis=action:restart --seeds=2", 0, "restart +new address\n"),
+        Arguments.of(
+            "tests: {environment: {PATH: /nowhere}, command: /bin/bash /app/smoke.sh}",
+            kills,
+            0,
+            "nothing found"),
+        Arguments.of(WORKER.formatted("sleep 90", "no"), kills, 0, "faults spare tests, worker"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("searches")
+  void a_pass_needs_evidence_and_no_sound_stack_is_blamed(
+      String services, String options, int exitCode, String words) throws IOException {
+    Result result = explore(services, options);
+
+    assertThat(result.out() + result.err()).containsPattern(words).doesNotContain("NEVER");
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(exitCode);
+  }
+
+  @Test
+  void an_accepted_failure_covers_only_its_faulted_service() throws IOException {
+    String services =
+        """
+  other: {image: 'debian:bookworm-slim', command: perl /app/counter.pl, volumes: ['./app:/app:ro']}
+  web:
+    restart: 'no'
+    command: [bash, -c, 'sleep 1; for each in counter other; do read </dev/tcp/$$each/7000 & done; perl /app/web.pl & wait -n']
+  """;
+    Path known = Files.createDirectory(folder.resolve("known"));
+    Files.writeString(
+        known.resolve("counter.scenario"),
+        scenario(
+            files(services),
+            "counter,other,web",
+            "expect wrong-history: no recovery without a restart of web\nkill counter"));
+
+    Result result = explore(services, "--nemesis=kill --seeds=2 --known=" + known);
+
+    assertThat(result.out())
+        .containsPattern("new .* service other")
+        .containsPattern("known .* service counter");
+    assertThat(result.exitCode()).isOne();
+  }
+}

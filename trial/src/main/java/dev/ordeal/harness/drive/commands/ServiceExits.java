@@ -1,0 +1,67 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.report.secret.Secrets;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Notices the services of a stack that crash or stay down. */
+final class ServiceExits {
+  private final Containers containers;
+  private List<Containers.Status> before;
+
+  /**
+   * Whether each container should run: a node, or another one that ran when the tests first passed.
+   */
+  private final BitSet watched = new BitSet();
+
+  ServiceExits(Containers containers) {
+    this.containers = containers;
+    before = containers.statuses();
+    for (int i = 0; i < before.size(); i++) {
+      watched.set(i, containers.containers().get(i).node().isPresent());
+    }
+  }
+
+  /** Watches all services that run now, and returns how long each has run. */
+  Map<String, Long> watchRunning() {
+    Map<String, Long> upNanos = new TreeMap<>();
+    for (int i = 0; i < before.size(); i++) {
+      if (before.get(i).life() == Containers.Life.RUNNING) {
+        watched.set(i);
+        upNanos.merge(before.get(i).service(), before.get(i).upNanos(), Math::max);
+      }
+    }
+    return upNanos;
+  }
+
+  /** Returns the services that are down, or have crashed since the last call. */
+  List<Observation.Exit> look() {
+    List<Containers.Status> earlier = before;
+    before = containers.statuses();
+    return watched.stream()
+        .boxed()
+        .flatMap(i -> exit(earlier.get(i), before.get(i)).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Some workers exit with 0 now and then, and rely on their restart policy. */
+  private static Optional<Observation.Exit> exit(Containers.Status earlier, Containers.Status now) {
+    boolean staysDown = now.life() == Containers.Life.STOPPED;
+    boolean hasCrashed =
+        now.crashes().size() > earlier.crashes().size()
+            || (now.life() != Containers.Life.RUNNING && now.exitCode() != 0);
+    String how =
+        hasCrashed && !now.crashes().isEmpty()
+            ? Secrets.masked(now.crashes().get(now.crashes().size() - 1))
+            : "exit code " + now.exitCode();
+    return staysDown || hasCrashed
+        ? Optional.of(new Observation.Exit(now.service(), how, staysDown))
+        : Optional.empty();
+  }
+}

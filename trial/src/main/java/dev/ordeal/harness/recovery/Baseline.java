@@ -1,0 +1,33 @@
+package dev.ordeal.harness.recovery;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+
+/**
+ * How a stack behaved before its first fault.
+ *
+ * @param runNanos the length of a run that passes
+ * @param startNanos how long each service had run by then, which is at least the time it needs to
+ *     start
+ */
+public record Baseline(long runNanos, Map<String, Long> startNanos) {
+  private static final Duration SLACK = Duration.ofSeconds(30);
+
+  /** Returns the time after which a run hangs. */
+  public Duration runLimit() {
+    return SLACK.plusNanos(3 * runNanos).truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** A start after a kill may take longer than the first one, as when it replays a log. */
+  long waitAfterRestart(String service) {
+    return SLACK.toNanos() + 2 * startNanos.getOrDefault(service, 0L);
+  }
+
+  long longestWait() {
+    return startNanos.keySet().stream()
+        .mapToLong(this::waitAfterRestart)
+        .max()
+        .orElse(SLACK.toNanos());
+  }
+}

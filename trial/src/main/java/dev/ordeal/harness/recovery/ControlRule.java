@@ -1,0 +1,69 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.model.Next;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Watches a stack without any fault. Every run must pass, or the tests are not fit to judge. */
+public final class ControlRule implements Rule {
+  /** Tests that fail this often in a row are not just flaky. */
+  private static final int LASTING = 5;
+
+  private final int runs;
+  private final long nanos;
+  private final long fromNanos;
+  private final List<Observation> failed = new ArrayList<>();
+  private int passed;
+
+  /** Creates a rule that watches as the step asks, and at least as long as after a fault. */
+  public ControlRule(Baseline baseline, WalkStep.WatchSuite step, long fromNanos) {
+    this.runs = Math.max(step.runs(), 1 + Watch.usualRuns(baseline.runNanos()));
+    this.nanos = Math.max(step.nanos(), Watch.LENGTH);
+    this.fromNanos = fromNanos;
+  }
+
+  @Override
+  public Next after(Observation run) {
+    if (!run.exits().isEmpty()) {
+      return unfit(
+          "A service ends without any fault: %s. If it should end, name it in --set jobs."
+              .formatted(run.problem()));
+    }
+    if (!run.isGood()) {
+      failed.add(run);
+      return failed.size() < LASTING
+          ? new RunAt(run.endedNanos() + Watch.SECOND)
+          : unfit(
+              "The tests are rate-limited or use something up, since they passed at first and then kept failing without any fault: %s."
+                  .formatted(failed.get(0).problem()));
+    }
+    if (!failed.isEmpty()) {
+      return unfit(
+          "The tests are flaky, since they failed and passed again without any fault: %s."
+              .formatted(failed.get(0).problem()));
+    }
+    passed++;
+    return passed < runs
+        ? new RunAt(fromNanos + passed * (nanos / (runs - 1)))
+        : new Done(
+            RecoveryResult.of(
+                Outcome.RECOVERED,
+                "The tests passed %s times without any fault.".formatted(passed)));
+  }
+
+  /** Judges a run with these services stopped. */
+  public static RecoveryResult whileDown(Observation run, List<String> stopped) {
+    return run.testError().isPresent()
+        ? RecoveryResult.of(Outcome.RECOVERED, "The tests fail while the stack is down.")
+        : RecoveryResult.of(
+            Outcome.CANNOT_FAIL,
+            "The tests are unable to fail, since they passed with %s stopped: choose tests that use the stack, and exit with an error without it."
+                .formatted(String.join(", ", stopped)));
+  }
+
+  private static Next unfit(String words) {
+    return new Done(RecoveryResult.of(Outcome.UNUSABLE_TESTS, words));
+  }
+}

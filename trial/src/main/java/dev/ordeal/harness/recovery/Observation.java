@@ -1,0 +1,43 @@
+package dev.ordeal.harness.recovery;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One run of the tests, and the services that were in trouble at its end.
+ *
+ * @param testError empty if the tests passed
+ * @param exits the services that are down, or have crashed since the run before
+ */
+public record Observation(
+    long beganNanos, long endedNanos, Optional<String> testError, String output, List<Exit> exits) {
+  /**
+   * A service that has ended by itself.
+   *
+   * @param how such as {@code exit code 1}
+   */
+  public record Exit(String service, String how, boolean staysDown) {
+    public String words() {
+      return service + (staysDown ? " stays down after " : " crashed with ") + how;
+    }
+  }
+
+  public Observation with(List<Exit> seen) {
+    return new Observation(beganNanos, endedNanos, testError, output, seen);
+  }
+
+  boolean isGood() {
+    return testError.isEmpty() && exits.isEmpty();
+  }
+
+  List<String> down() {
+    return exits.stream().filter(Exit::staysDown).map(Exit::service).toList();
+  }
+
+  public String problem() {
+    return Stream.concat(exits.stream().map(Exit::words), testError.stream())
+        .collect(Collectors.joining("; "));
+  }
+}

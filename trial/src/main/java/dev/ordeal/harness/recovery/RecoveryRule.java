@@ -1,0 +1,260 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.model.Next;
+import dev.ordeal.workload.settings.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a stack has recovered from its faults, and if not, which service is stuck.
+ *
+ * <p>The caller must not believe {@link Outcome#BROKEN} before the {@link RecoveryResult#control}
+ * has passed on a fresh stack.
+ */
+public final class RecoveryRule implements Rule {
+  /**
+   * What happened from the first fault to the end of the last.
+   *
+   * @param runs the runs of the tests meanwhile
+   * @param crashes the services that crashed meanwhile
+   * @param passedInFault whether a whole run passed while a fault was in force
+   */
+  public record Faults(
+      long beganNanos,
+      long endedNanos,
+      List<Observation> runs,
+      List<Observation.Exit> crashes,
+      boolean passedInFault) {}
+
+  private enum Phase {
+    WAITING,
+    RESTARTING_IN_TURN,
+    /** The faults were repeated, and the stack gets as long as after any restart. */
+    WAITING_AGAIN,
+    RESTARTING_ALONE
+  }
+
+  private final Baseline baseline;
+  private final Faults faults;
+  private final Duration limit;
+  private final boolean keepsNoData;
+  private final List<String> suspects;
+  private final List<String> restarted = new ArrayList<>();
+  private final Watch first;
+  private Watch watch;
+  private Phase phase = Phase.WAITING;
+
+  /**
+   * Creates the rule.
+   *
+   * @param suspects the services to restart, the likeliest first. Without any, the rule waits only
+   *     until the limit, and leaves a failure unclear
+   * @param keepsNoData whether an interrupted run can leave nothing behind, as with health checks
+   */
+  public RecoveryRule(
+      Baseline baseline,
+      Faults faults,
+      Duration limit,
+      List<String> suspects,
+      boolean keepsNoData) {
+    this.baseline = baseline;
+    this.faults = faults;
+    this.limit = limit;
+    this.keepsNoData = keepsNoData;
+    this.suspects = new ArrayList<>(suspects);
+    // A back-off that doubles makes its next try within twice the time.
+    first =
+        new Watch(
+            baseline,
+            (suspects.isEmpty() ? 1 : 2) * limit.toNanos() + baseline.longestWait(),
+            false);
+    watch = first;
+  }
+
+  @Override
+  public Next after(Observation run) {
+    watch.add(run);
+    if (watch.hasRecovered()) {
+      return switch (phase) {
+        case WAITING -> recovered();
+        case RESTARTING_IN_TURN ->
+            enter(Phase.WAITING_AGAIN, baseline.longestWait(), new RepeatFaults());
+        case WAITING_AGAIN ->
+            restarted.size() == 1
+                ? stuck()
+                : unnamed("The same fault did not break the stack again.");
+        case RESTARTING_ALONE -> stuck();
+      };
+    }
+    if (!watch.hasFailed()) {
+      return new RunAt(watch.nextRunNanos());
+    }
+    return switch (phase) {
+      case WAITING ->
+          suspects.isEmpty()
+              ? failed(Outcome.UNCLEAR, Phrases.capitalized(symptom()), "")
+              : restartNext();
+      case RESTARTING_IN_TURN -> suspects.isEmpty() ? noRestartHelps() : restartNext();
+      case WAITING_AGAIN -> restart(Phase.RESTARTING_ALONE);
+      case RESTARTING_ALONE ->
+          unnamed(
+              "Restarting only %s did not help, so several are stuck, or the stack needs a higher recovery-limit."
+                  .formatted(suspect()));
+    };
+  }
+
+  private Next enter(Phase next, long patienceNanos, Next action) {
+    phase = next;
+    watch = new Watch(baseline, patienceNanos, first.keepsReturning());
+    return action;
+  }
+
+  private Next restartNext() {
+    restarted.add(
+        suspects.stream()
+            .filter(watch.last().down()::contains)
+            .findFirst()
+            .orElse(suspects.get(0)));
+    suspects.remove(suspect());
+    return restart(Phase.RESTARTING_IN_TURN);
+  }
+
+  private Next restart(Phase next) {
+    return enter(next, baseline.waitAfterRestart(suspect()), new Restart(suspect()));
+  }
+
+  private String suspect() {
+    return restarted.get(restarted.size() - 1);
+  }
+
+  private Next recovered() {
+    long nanos = first.recoveredAtNanos() - faults.endedNanos();
+    String words =
+        "The tests passed again within %s s%s.%s%s"
+            .formatted(
+                nanos / Watch.SECOND + 1,
+                nanos > limit.toNanos()
+                    ? ", without help but later than the limit of " + Durations.text(limit)
+                    : "",
+                first.relapses() > 0 ? " Until then they passed only now and then." : "",
+                crashes());
+    return done(
+        crashes().isEmpty() ? Outcome.RECOVERED : Outcome.RECOVERED_AFTER_CRASH, nanos, words, "");
+  }
+
+  private Next stuck() {
+    return failed(
+        Outcome.BROKEN,
+        "No recovery: %s %s once %s was restarted.".formatted(symptom(), repair(), suspect()),
+        "no recovery without a restart of " + suspect());
+  }
+
+  private Next unnamed(String why) {
+    return failed(
+        Outcome.BROKEN,
+        "No recovery: %s %s after restarts of %s. %s"
+            .formatted(symptom(), repair(), String.join(", ", restarted), why),
+        "no recovery without restarts");
+  }
+
+  private String repair() {
+    return first.last().testError().isPresent() ? "They passed" : "The stack recovered";
+  }
+
+  private Next noRestartHelps() {
+    if (first.keepsReturning()) {
+      return failed(
+          Outcome.BROKEN,
+          "No recovery: " + symptom() + " No restart helped.",
+          "no recovery, errors keep returning");
+    }
+    if (keepsNoData || !first.last().exits().isEmpty() || failsAsAtFirst()) {
+      return failed(
+          Outcome.BROKEN,
+          "No recovery: " + symptom() + " No restart helped.",
+          "no recovery, "
+              + withoutNumbers(first.last().testError().orElseGet(first.last()::problem)));
+    }
+    return failed(
+        Outcome.UNCLEAR,
+        "No restart helped, and "
+            + symptom()
+            + " The cause outlasts restarts, as a lock or lost data does. It is a bug of the stack, unless the tests stumble over their own interrupted run.",
+        "");
+  }
+
+  /**
+   * No run before the first failure was interrupted, so leftovers of the tests did not cause that
+   * one. Tests that print nothing always fail alike, which counts only long after the fault.
+   */
+  private boolean failsAsAtFirst() {
+    Observation earliest =
+        allRuns().filter(run -> run.testError().isPresent()).findFirst().orElseThrow();
+    boolean isUndisturbed = earliest.beganNanos() - faults.endedNanos() >= limit.toNanos() / 2;
+    Function<Observation, String> shown =
+        isUndisturbed ? Observation::problem : Observation::output;
+    String words = withoutNumbers(shown.apply(earliest));
+    return !words.isEmpty() && words.equals(withoutNumbers(shown.apply(first.last())));
+  }
+
+  private static String withoutNumbers(String text) {
+    return Stream.of(text.split("\\s+", -1))
+        .filter(word -> word.chars().noneMatch(Character::isDigit))
+        .collect(Collectors.joining(" "))
+        .strip();
+  }
+
+  private Stream<Observation> allRuns() {
+    return Stream.concat(faults.runs().stream(), first.runs().stream());
+  }
+
+  private String symptom() {
+    Observation last = first.last();
+    long seconds = (last.beganNanos() - faults.endedNanos()) / Watch.SECOND;
+    if (last.testError().isEmpty() && !last.down().isEmpty()) {
+      return last.problem() + ", although the tests pass.";
+    }
+    String what =
+        first.keepsReturning()
+            ? "errors kept returning, in %s of %s runs within"
+                .formatted(
+                    first.runs().stream().filter(run -> !run.isGood()).count(), first.runs().size())
+            : last.testError().isPresent()
+                ? "the tests still failed"
+                : "a service was still crashing";
+    return "%s %s s after the last fault: %s.%s"
+        .formatted(what, seconds, last.problem(), last.exits().isEmpty() ? crashes() : "");
+  }
+
+  private String crashes() {
+    Map<String, String> firstOfEach = new TreeMap<>();
+    Stream.concat(
+            faults.crashes().stream(), first.runs().stream().flatMap(run -> run.exits().stream()))
+        .forEach(exit -> firstOfEach.putIfAbsent(exit.service(), " " + exit.words() + "."));
+    return String.join("", firstOfEach.values());
+  }
+
+  private Next failed(Outcome outcome, String words, String cause) {
+    return done(outcome, first.last().beganNanos() - faults.endedNanos(), words, cause);
+  }
+
+  private Next done(Outcome outcome, long nanos, String words, String cause) {
+    return new Done(
+        new RecoveryResult(
+            outcome,
+            nanos / 1_000_000,
+            words,
+            cause,
+            faults.passedInFault(),
+            (int) allRuns().count(),
+            (first.firstOfStreak().endedNanos() - faults.beganNanos()) / 1_000_000));
+  }
+}

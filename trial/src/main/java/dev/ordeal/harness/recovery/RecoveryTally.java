@@ -1,0 +1,85 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.report.search.RecoveryCell.State;
+import dev.ordeal.report.search.RecoveryTable;
+import java.util.List;
+import java.util.Optional;
+
+/** Fills the recovery table from the results of a search. Thread-safe. */
+public final class RecoveryTally {
+  private final RecoveryTrials trials;
+  private List<RecoveryCell> cells;
+  private Optional<String> unfit = Optional.empty();
+
+  public RecoveryTally(RecoveryTrials trials) {
+    this.trials = trials;
+    this.cells = trials.cells().stream().map(each -> cell(each, State.NOT_TRIED, 0, "")).toList();
+  }
+
+  private static RecoveryCell cell(
+      RecoveryTrials.Cell place, State state, long millis, String words) {
+    return new RecoveryCell(place.service().name(), place.fault().words(), state, millis, words);
+  }
+
+  /**
+   * Counts the trial with this number, and returns its cell if that has another state now.
+   *
+   * @param tookEffect whether its fault was seen to take effect
+   */
+  public synchronized Optional<RecoveryCell> add(
+      int number, RecoveryResult result, boolean tookEffect) {
+    RecoveryTrials.Cell place = trials.cell(number);
+    if (result.outcome().isUnfit()) {
+      unfit = unfit.or(() -> Optional.of(result.words()));
+    }
+    State state =
+        switch (result.outcome()) {
+          case BROKEN -> State.NEVER;
+          case UNCLEAR, UNUSABLE_TESTS, CANNOT_FAIL -> State.UNCLEAR;
+          case RECOVERED_AFTER_CRASH -> State.CRASH;
+          case RECOVERED -> tookEffect ? State.RECOVERED : State.NO_EFFECT;
+        };
+    if (!trials.round(number).hasOneFault()) {
+      // Such a trial has no cell of its own, and its failure is listed apart. But a doubt must not
+      // get lost.
+      return state == State.UNCLEAR
+          ? put(cell(place, state, result.millis(), "With a second fault: " + result.words()))
+          : Optional.empty();
+    }
+    if (state == State.RECOVERED
+        && result.passedInFault()
+        && place.fault() == ServiceFault.OUTAGE
+        && !place.service().hasPeers()) {
+      return put(
+          cell(
+              place,
+              State.UNTESTED,
+              result.millis(),
+              "The tests pass while it is down, so its row does not show that it recovers."));
+    }
+    return put(cell(place, state, result.millis(), result.words()));
+  }
+
+  /** Counts a trial that was given up. */
+  public synchronized Optional<RecoveryCell> addUndecided(int number, String why) {
+    return trials.round(number).hasOneFault()
+        ? put(cell(trials.cell(number), State.NO_VERDICT, 0, why))
+        : Optional.empty();
+  }
+
+  private Optional<RecoveryCell> put(RecoveryCell seen) {
+    State before = table().cell(seen.service(), seen.fault()).orElseThrow().state();
+    cells = RecoveryCell.merged(cells, List.of(seen));
+    return seen.state().compareTo(before) > 0 ? Optional.of(seen) : Optional.empty();
+  }
+
+  public synchronized RecoveryTable table() {
+    return new RecoveryTable(cells);
+  }
+
+  /** Says why the tests can judge no fault, so that further trials are in vain. */
+  public synchronized Optional<String> unfit() {
+    return unfit;
+  }
+}

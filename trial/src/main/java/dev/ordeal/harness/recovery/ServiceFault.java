@@ -1,0 +1,177 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.ServicesTarget.Service;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.InjectionText;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.Way;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The columns of the recovery table: what happens to one service, the likeliest first. */
+public enum ServiceFault {
+  KILL("kill") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return List.of(out(Way.KILL, service), SHORT, back(service));
+    }
+  },
+  RESTART("action:restart") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return List.of(new WalkStep.Operate(WalkStep.Procedure.RESTART, service.nodes()));
+    }
+  },
+  OUTAGE("kill") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return lasting(out(Way.KILL, service), back(service));
+    }
+  },
+  NEW_ADDRESS("action:restart") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return List.of(new WalkStep.Move(service.nodes()));
+    }
+
+    @Override
+    boolean canHit(Service service, List<Service> all) {
+      return !service.hasFixedAddress();
+    }
+  },
+  STARTS_LATE("kill") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      List<String> early = bootedBefore(service, all);
+      return List.of(
+          out(Way.KILL, service),
+          new WalkStep.Out(Way.KILL, early),
+          new WalkStep.Back(early),
+          HALF_OF_LONG,
+          back(service));
+    }
+
+    @Override
+    boolean canHit(Service service, List<Service> all) {
+      return !bootedBefore(service, all).isEmpty();
+    }
+  },
+  POWER("power") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return List.of(out(Way.POWER, service), SHORT, back(service));
+    }
+  },
+  CUT("partition") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return lasting(out(Way.CUT, service), back(service));
+    }
+
+    @Override
+    boolean canHit(Service service, List<Service> all) {
+      return all.size() > 1;
+    }
+  },
+  PAUSE("pause") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return lasting(out(Way.PAUSE, service), back(service));
+    }
+  },
+  RESET("reset") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return List.of(new WalkStep.Reset(service.nodes()));
+    }
+  },
+  NO_DNS("partition") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return lasting(new WalkStep.FailDns(service.nodes()), new WalkStep.Fast());
+    }
+
+    @Override
+    boolean canHit(Service service, List<Service> all) {
+      return all.size() > 1;
+    }
+  },
+  /** The step fill-disk would end with a restart, which hides a service that needs one. */
+  FULL_DISK("disk:full") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      String line =
+          service.nodes().stream()
+              .collect(
+                  Collectors.joining("\",\"", "disk {\"kind\":\"full\",\"nodes\":[\"", "\"]}"));
+      return lasting(StepText.read(line, service.nodes()), new WalkStep.Fast());
+    }
+  };
+
+  private static final WalkStep SHORT = new WalkStep.Wait(1_000_000_000L);
+  private static final WalkStep HALF_OF_LONG = new WalkStep.Wait(30_000_000_000L);
+  private static final WalkStep TESTS = new WalkStep.RunSuite(true);
+
+  private final String fault;
+
+  ServiceFault(String fault) {
+    this.fault = fault;
+  }
+
+  /** Returns the fault that it needs, as on the command line. */
+  public String fault() {
+    return fault;
+  }
+
+  public String words() {
+    return this == NO_DNS ? "no DNS" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  /** Returns the services that these steps inject a fault into. */
+  public static List<String> hitBy(Target target, List<WalkStep> steps) {
+    List<String> nodes =
+        steps.stream()
+            .map(WalkStep::action)
+            .filter(step -> !(step instanceof WalkStep.Back))
+            .flatMap(
+                step ->
+                    step instanceof WalkStep.Inject fault
+                        ? InjectionText.nodes(fault.injection()).stream()
+                        : step.nodes().stream())
+            .toList();
+    return ServicesTarget.servicesOf(target).stream()
+        .filter(each -> !Collections.disjoint(each.nodes(), nodes))
+        .map(Service::name)
+        .toList();
+  }
+
+  boolean canHit(Service service, List<Service> all) {
+    return true;
+  }
+
+  private static List<String> bootedBefore(Service late, List<Service> all) {
+    return all.stream()
+        .filter(each -> !each.equals(late) && each.startsAtBoot())
+        .flatMap(each -> each.nodes().stream())
+        .toList();
+  }
+
+  /** Returns its steps, after which no fault is in force. */
+  abstract List<WalkStep> steps(Service service, List<Service> all);
+
+  private static WalkStep out(Way way, Service service) {
+    return new WalkStep.Out(way, service.nodes());
+  }
+
+  private static WalkStep back(Service service) {
+    return new WalkStep.Back(service.nodes());
+  }
+
+  private static List<WalkStep> lasting(WalkStep begin, WalkStep end) {
+    return List.of(begin, HALF_OF_LONG, TESTS, HALF_OF_LONG, end);
+  }
+}

@@ -1,0 +1,44 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.model.Next;
+import java.time.Duration;
+
+/**
+ * Waits until the tests of a new stack pass twice in a row. One pass could have met only the first
+ * of two replicas.
+ */
+public final class StartRule implements Rule {
+  private final long fromNanos;
+  private final Duration limit;
+  private boolean hasPassed;
+  private boolean lastPassed;
+
+  public StartRule(long fromNanos, Duration limit) {
+    this.fromNanos = fromNanos;
+    this.limit = limit;
+  }
+
+  @Override
+  public Next after(Observation run) {
+    if (run.isGood() && lastPassed) {
+      return new Done(RecoveryResult.of(Outcome.RECOVERED, "The tests pass."));
+    }
+    lastPassed = run.isGood();
+    hasPassed |= lastPassed;
+    if (lastPassed) {
+      return new RunAt(run.endedNanos());
+    }
+    if (run.down().isEmpty() && run.beganNanos() - fromNanos < limit.toNanos()) {
+      return new RunAt(run.endedNanos() + Watch.pause(run.endedNanos() - fromNanos));
+    }
+    String words =
+        hasPassed
+            ? "The tests are flaky or cannot run twice: give each run data of its own. Without any fault they passed, but never twice in a row: "
+            : "The tests fail without any fault: ";
+    return new Done(
+        RecoveryResult.of(
+            Outcome.UNUSABLE_TESTS,
+            (run.exits().isEmpty() ? words : "The stack does not start: ") + run.problem() + "."));
+  }
+}

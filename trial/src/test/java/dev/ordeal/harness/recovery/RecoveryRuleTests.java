@@ -1,0 +1,226 @@
+package dev.ordeal.harness.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.walk.WalkStep;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Holds the rules against made-up stacks with quick tests. */
+class RecoveryRuleTests {
+  private static final long SECOND = Watch.SECOND;
+  private static final long RUN = SECOND / 10;
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final List<String> SERVICES = List.of("admin", "web", "worker");
+
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  /** A stack whose fault has just ended. */
+  private static final class MadeUp {
+    private final Predicate<MadeUp> passes;
+    private final Map<String, Long> restartedAt = new HashMap<>();
+    private Function<MadeUp, List<Observation.Exit>> exits = stack -> List.of();
+    private Function<MadeUp, String> output = stack -> "error";
+    private long start = 1;
+    private long now;
+    private long faultAt;
+    private int runs;
+
+    MadeUp(Predicate<MadeUp> passes) {
+      this.passes = passes;
+    }
+
+    long seconds() {
+      return (now - faultAt) / SECOND;
+    }
+
+    boolean isUpAgain(String service) {
+      return restartedAt.containsKey(service) && now - restartedAt.get(service) >= start * SECOND;
+    }
+
+    Baseline baseline() {
+      return new Baseline(RUN, Map.of("web", start * SECOND));
+    }
+
+    RecoveryResult judge() {
+      return follow(
+          new RecoveryRule(
+              baseline(),
+              new RecoveryRule.Faults(0, 0, List.of(), List.of(), false),
+              LIMIT,
+              SERVICES,
+              false));
+    }
+
+    RecoveryResult control(WalkStep.WatchSuite watch) {
+      return follow(new ControlRule(baseline(), watch, 0));
+    }
+
+    private RecoveryResult follow(Rule rule) {
+      while (true) {
+        runs++;
+        Rule.Next next =
+            rule.after(
+                new Observation(
+                    now,
+                    now + RUN,
+                    passes.test(this) ? Optional.empty() : Optional.of("failed"),
+                    output.apply(this),
+                    exits.apply(this)));
+        now += RUN;
+        if (next instanceof Rule.Done done) {
+          return done.result();
+        } else if (next instanceof Rule.RunAt run) {
+          now = Math.max(now, run.nanos());
+        } else if (next instanceof Rule.Restart restart) {
+          restartedAt.put(restart.service(), now);
+        } else {
+          faultAt = now;
+          restartedAt.clear();
+        }
+      }
+    }
+  }
+
+  @Test
+  void a_stack_that_fails_a_third_of_its_runs_is_caught() {
+    long caught =
+        IntStream.range(0, 1_000)
+            .filter(
+                cell ->
+                    new MadeUp(stack -> random.nextInt(3) > 0).judge().outcome() == Outcome.BROKEN)
+            .count();
+
+    assertThat(caught).isGreaterThanOrEqualTo(950);
+    assertThat(new MadeUp(stack -> stack.runs % 3 > 0).judge().words())
+        .contains("errors kept returning");
+  }
+
+  @Test
+  void a_sound_stack_passes_with_any_start_and_a_back_off_of_up_to_twice_the_limit() {
+    for (int i = 0; i < 1_000; i++) {
+      long start = random.nextInt(1_000);
+      long seconds = start + random.nextLong(2 * LIMIT.toSeconds());
+      MadeUp sound = new MadeUp(stack -> stack.seconds() >= seconds);
+      sound.start = start;
+
+      RecoveryResult result = sound.judge();
+
+      assertThat(result.outcome()).isEqualTo(Outcome.RECOVERED);
+      assertThat(result.millis() / 1_000).isBetween(seconds, seconds + 10);
+      assertThat(result.words().contains("later than the limit"))
+          .isEqualTo(result.millis() > LIMIT.toMillis());
+    }
+  }
+
+  @Test
+  void no_service_gets_the_credit_for_the_end_of_a_longer_back_off() {
+    LongStream.range(360, 700)
+        .forEach(
+            seconds ->
+                assertThat(new MadeUp(stack -> stack.seconds() >= seconds).judge().words())
+                    .doesNotContain("was restarted"));
+  }
+
+  @Test
+  void stale_connections_that_fail_once_each_only_lengthen_the_recovery() {
+    for (int size : IntStream.rangeClosed(1, 40).toArray()) {
+      Set<Integer> renewed = new HashSet<>();
+      assertThat(new MadeUp(stack -> stack.runs > size).judge().outcome())
+          .isEqualTo(Outcome.RECOVERED);
+      assertThat(new MadeUp(stack -> !renewed.add(random.nextInt(size))).judge().outcome())
+          .isEqualTo(Outcome.RECOVERED);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5, 10, 15, 20})
+  void flaky_tests_hardly_ever_blame_the_stack(int percent) {
+    Supplier<MadeUp> flaky = () -> new MadeUp(stack -> random.nextInt(100) >= percent);
+
+    long blamed =
+        IntStream.range(0, 500)
+            .filter(search -> flaky.get().control(WalkStep.WatchSuite.USUAL).outcome().isPass())
+            .filter(
+                search ->
+                    Stream.generate(flaky)
+                        .limit(50)
+                        .map(MadeUp::judge)
+                        .anyMatch(
+                            cell ->
+                                cell.outcome() == Outcome.BROKEN
+                                    && flaky.get().control(cell.control()).outcome().isPass()))
+            .count();
+
+    assertThat(blamed).isLessThan(5);
+  }
+
+  @Test
+  void the_control_meets_each_rate_limit_that_a_cell_has_met() {
+    for (int allowed : IntStream.range(0, 30).toArray()) {
+      RecoveryResult cell =
+          new MadeUp(stack -> stack.seconds() > 60 && stack.runs <= allowed).judge();
+      if (!cell.outcome().isPass()) {
+        assertThat(new MadeUp(stack -> stack.runs <= allowed).control(cell.control()).words())
+            .contains("rate-limited");
+      }
+    }
+    assertThat(new MadeUp(stack -> stack.runs != 5).control(WalkStep.WatchSuite.USUAL).words())
+        .contains("flaky");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 45, 600})
+  void the_stuck_service_is_named_however_slowly_it_starts(int start) {
+    MadeUp stuck = new MadeUp(stack -> stack.isUpAgain("web"));
+    stuck.start = start;
+
+    assertThat(stuck.judge().cause()).isEqualTo("no recovery without a restart of web");
+  }
+
+  @Test
+  void none_is_named_if_two_need_a_restart() {
+    assertThat(
+            new MadeUp(stack -> stack.isUpAgain("web") && stack.isUpAgain("worker"))
+                .judge()
+                .cause())
+        .isEqualTo("no recovery without restarts");
+  }
+
+  @Test
+  void a_service_that_dies_later_and_stays_down_fails_although_the_tests_pass() {
+    MadeUp dying = new MadeUp(stack -> true);
+    dying.exits =
+        stack ->
+            stack.seconds() >= 29 && !stack.restartedAt.containsKey("worker")
+                ? List.of(new Observation.Exit("worker", "exit code 1", true))
+                : List.of();
+
+    assertThat(dying.judge().words()).contains("worker stays down", "once worker was restarted");
+  }
+
+  @Test
+  void if_no_restart_helps_the_stack_is_blamed_only_for_the_error_of_the_first_failed_run() {
+    MadeUp stumbling = new MadeUp(stack -> false);
+    stumbling.output = stack -> stack.runs == 1 ? "connection refused" : "the user exists";
+
+    assertThat(stumbling.judge().outcome()).isEqualTo(Outcome.UNCLEAR);
+    assertThat(new MadeUp(stack -> false).judge().outcome()).isEqualTo(Outcome.BROKEN);
+  }
+}
