@@ -1,5 +1,5 @@
 name: Ordeal
-description: Runs a trial or a nightly run, or checks a history that tests have recorded, and keeps the report.
+description: Runs a search, a trial or a nightly run, or checks a history that tests have recorded, and keeps the report.
 
 inputs:
   test:
@@ -7,6 +7,9 @@ inputs:
     required: false
   check:
     description: Options of "ordeal check" and a history, to check it instead
+    required: false
+  explore:
+    description: Options of "ordeal explore", such as "--compose compose.yml -- npm test", to search instead
     required: false
   nightly:
     description: A file and options of "ordeal nightly", to run its trials and searches instead
@@ -33,6 +36,7 @@ runs:
         JAVA_HOME: ${{ steps.jdk.outputs.path }}
         TEST: ${{ inputs.test }}
         CHECK: ${{ inputs.check }}
+        EXPLORE: ${{ inputs.explore }}
         NIGHTLY: ${{ inputs.nightly }}
         RESULTS: ${{ runner.temp }}/ordeal/${{ inputs.artifact }}
       run: |
@@ -42,9 +46,11 @@ runs:
           command=(report --output "$RESULTS/report.html")
         elif [ -n "$NIGHTLY" ]; then
           command=(nightly --store "$RESULTS")
+        elif [ -n "$EXPLORE" ]; then
+          command=(explore --store "$RESULTS")
         fi
         # Splits the options at blanks and heeds quotes, but runs nothing that is in them.
-        words=$(xargs -r printf '%s\n' <<<"${CHECK:-${NIGHTLY:-$TEST}}")
+        words=$(xargs -r printf '%s\n' <<<"${CHECK:-${NIGHTLY:-${EXPLORE:-$TEST}}}")
         if [ -n "$words" ]; then
           # No mapfile: macOS has bash 3.2.
           while IFS= read -r word; do command+=("$word"); done <<<"$words"
@@ -53,7 +59,7 @@ runs:
         "$GITHUB_ACTION_PATH/ordeal" "${command[@]}" | tee "$RESULTS/output.txt" || status=${PIPESTATUS[0]}
         # A night writes its own summary.
         [ "${command[0]}" = nightly ] && [ "$status" != 254 ] ||
-          { echo '```text'; cat "$RESULTS/output.txt"; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
+          { echo '```text'; grep -av '^after [0-9]* s: ' "$RESULTS/output.txt" || true; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
         exit "$status"
     - name: Keep the report
       if: always()

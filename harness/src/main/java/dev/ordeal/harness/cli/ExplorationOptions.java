@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.search.SpaceOptions;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import java.util.Objects;
@@ -49,9 +50,8 @@ final class ExplorationOptions {
   @Option(
       names = "--nemesis",
       paramLabel = "FAULTS|all",
-      defaultValue = "all",
       description =
-          "Faults that the search may inject; with walk, only walks (default: ${DEFAULT-VALUE}).")
+          "Faults that the search may inject; with walk, only walks (default: all; on Docker, main).")
   private String nemesis;
 
   @Option(
@@ -79,22 +79,30 @@ final class ExplorationOptions {
     return Optional.ofNullable(date);
   }
 
+  SettingsOption settings() {
+    return settings;
+  }
+
+  ExplorationSpace onDocker(Registry registry, HostAccess host) {
+    return chosen(null, ExplorationSpace.MAIN).onDocker(registry, host, settings.all());
+  }
+
   Registry registry() {
     return classPath.registry();
   }
 
   /** Returns the system under test without a planted bug. */
   Target target(Registry registry) {
-    return chosen(null).system(registry);
+    return chosen(null, "all").system(registry);
   }
 
-  private SpaceOptions chosen(String bug) {
+  private SpaceOptions chosen(String bug, String usualNemesis) {
     return new SpaceOptions(
         Objects.requireNonNullElse(target, compose == null ? "paxos" : TestCommandsTarget.NAME),
         Optional.ofNullable(node),
         Optional.ofNullable(workload)
             .map(name -> node == null ? name : TrialArguments.workload(name)),
-        nemesis,
+        Objects.requireNonNullElse(nemesis, usualNemesis),
         Optional.ofNullable(bug),
         compose(),
         Optional.ofNullable(services));
@@ -108,7 +116,8 @@ final class ExplorationOptions {
    */
   ExplorationSpace space(Registry registry, String bug) {
     ExplorationSpace space =
-        chosen(bug).space(registry, date(), settings.get(ComposeTarget.TESTS), settings::apply);
+        chosen(bug, "all")
+            .space(registry, date(), settings.get(ComposeTarget.TESTS), settings::apply);
     return nodes == null ? space : space.withNodes(nodes);
   }
 }

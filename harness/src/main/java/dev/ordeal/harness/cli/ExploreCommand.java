@@ -23,6 +23,7 @@ import dev.ordeal.harness.search.ClusterSearch;
 import dev.ordeal.harness.search.Commands;
 import dev.ordeal.harness.search.CoverageReport;
 import dev.ordeal.harness.search.SearchPlan;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
@@ -58,6 +59,7 @@ import picocli.CommandLine.Option;
       "Exit codes: 0 nothing found, 1 failure found, 2 most trials had no verdict, 254 bad arguments, 255 harness error.",
       "",
       "Examples:",
+      "  ordeal explore --compose compose.yml -- npx playwright test login.spec.ts",
       "  ordeal explore --target zookeeper --set version=3.9.3",
       "  ordeal explore --target ratis --nemesis kill,partition --time-limit 1h",
       "  ordeal explore --plant M09"
@@ -128,6 +130,17 @@ final class ExploreCommand implements Callable<Integer> {
           "Number of concurrent trials (default: one per core, or fewer in a worker's container).")
   private Integer threads;
 
+  @Option(
+      names = "--on",
+      paramLabel = "sim|docker",
+      description = "Where a stack with its own tests runs (default: sim).")
+  private String on;
+
+  @CommandLine.Parameters(index = "0..*", paramLabel = "COMMAND", description = HostOptions.TESTS)
+  private List<String> tests = new ArrayList<>();
+
+  @Mixin private HostOptions host;
+
   @Mixin private CoverageOption coverage;
 
   @Mixin private StoreOption store;
@@ -142,7 +155,13 @@ final class ExploreCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     try {
-      if (shard != null && seed == null) {
+      for (String option : List.of("--plant", "--corpus", "--coverage", "--nodes", "--date")) {
+        if (docker().isPresent() && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+          throw new IllegalArgumentException(
+              option + " needs the simulator: leave it out on Docker");
+        }
+      }
+      if (shard != null && seed == null && docker().isEmpty()) {
         throw new IllegalArgumentException(
             "--shard needs --seed, the same on all machines: otherwise each begins anywhere");
       }
@@ -182,6 +201,10 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
+  private Optional<HostAccess> docker() {
+    return host.access(HostOptions.simOrDocker(on), tests, options.settings().all());
+  }
+
   private Explorer.Bounds bounds(PrintWriter out, boolean ofPrograms) {
     long first = seed == null ? new SplittableRandom().nextInt(1, Integer.MAX_VALUE) : seed;
     Explorer.Bounds bounds =
@@ -192,8 +215,12 @@ final class ExploreCommand implements Callable<Integer> {
             stopAfter != null ? stopAfter : ofPrograms || known != null ? Integer.MAX_VALUE : 1,
             Objects.requireNonNullElse(
                 threads,
-                ofPrograms ? WorkerHost.threads() : Runtime.getRuntime().availableProcessors()));
-    if (!json) {
+                docker().isPresent()
+                    ? 1
+                    : ofPrograms
+                        ? WorkerHost.threads()
+                        : Runtime.getRuntime().availableProcessors()));
+    if (!json && docker().isEmpty()) {
       LiveLine.on(out).clear();
       out.printf("from seed %d, %d at a time%n", first, bounds.threads());
       out.flush();
@@ -204,8 +231,13 @@ final class ExploreCommand implements Callable<Integer> {
   private SearchPlan plan(PrintWriter out)
       throws EnvironmentException, IOException, InterruptedException {
     Registry registry = options.registry();
-    ExplorationSpace space = options.space(registry, plant);
-    new SimEnvironment().check(space.target());
+    ExplorationSpace space =
+        docker()
+            .map(access -> options.onDocker(registry, access))
+            .orElseGet(() -> options.space(registry, plant));
+    if (docker().isEmpty()) {
+      new SimEnvironment().check(space.target());
+    }
     Optional<Path> folder = Optional.ofNullable(known).map(SearchPlan::checkedFolder);
     Optional<SeedFile> file = Optional.ofNullable(corpus).map(each -> SeedFile.in(each, space));
     if (file.isPresent()) {
@@ -255,16 +287,23 @@ final class ExploreCommand implements Callable<Integer> {
   private int one(PrintWriter out, ExploreOutput output, TrialSimulator simulator)
       throws TrialException, EnvironmentException, IOException, InterruptedException {
     SearchPlan plan = plan(out);
-    output.limit(plan, coverage.isGiven());
+    if (!plan.isOnDocker()) {
+      output.limit(plan, coverage.isGiven());
+    }
     ClusterSearch.Result result = ClusterSearch.run(plan, simulator, output, () -> false);
     ExplorationProgress progress = result.trials();
     SearchRecord search = result.page().search();
     List<FailureStore.Kept> kept = List.copyOf(result.fresh().values());
     output.worst(kept);
     output.working("comparing each failure with runs that pass, for its report");
-    for (FailureStore.Kept each : kept) {
-      each.shrunk().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
-    }
+    result
+        .fresh()
+        .forEach(
+            (finding, each) -> {
+              if (!RecoveryStrategy.isMinimal(result.space(), finding.path())) {
+                each.shrunk().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
+              }
+            });
     output.working("writing the reports");
     Optional<CoverageReport> lines =
         coverage.write(

@@ -19,7 +19,9 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.search.SearchProgress;
+import dev.ordeal.harness.search.ShutdownHook;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
@@ -65,15 +67,25 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   /** A recovery table says in its cells why a trial had no verdict. */
   private volatile boolean hasTable;
 
+  private volatile Optional<SearchPage> saved = Optional.empty();
+  private final ShutdownHook interruption =
+      new ShutdownHook(
+          () ->
+              saved.ifPresent(
+                  page ->
+                      say(FailureTable.of(page, List.of(), List.of("", "result: interrupted")))));
+
   ExploreOutput(PrintWriter out, PrintWriter err, boolean silent, Consumer<TrialPlan> trials) {
     this.trials = trials;
     this.out = out;
     this.silent = silent;
     this.line = new ExploreLine(out, err, silent);
+    interruption.install();
   }
 
   @Override
   public void close() {
+    interruption.close();
     line.close();
   }
 
@@ -115,7 +127,12 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   @Override
   public synchronized void filled(RecoveryCell cell) {
-    say("%s, %s: %s".formatted(cell.service(), cell.fault(), cell.text()));
+    say(cell.line());
+  }
+
+  @Override
+  public void saved(SearchPage page) {
+    saved = Optional.of(page);
   }
 
   @Override
@@ -203,6 +220,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
         kept.directory(),
         command);
     if (shrunk.isMinimal()
+        && !RecoveryStrategy.isMinimal(space, finding.path())
         && shrunk.scenario().plan().environment().settings().containsKey("shortcuts")) {
       say("with this seed it also needs shortcuts=true, which slows threads that poll");
     }

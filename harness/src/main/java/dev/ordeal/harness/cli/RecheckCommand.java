@@ -8,11 +8,14 @@ import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioException;
+import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.search.Deadline;
 import dev.ordeal.harness.search.Recheck;
 import dev.ordeal.harness.search.ScenarioFile;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
@@ -55,7 +58,8 @@ final class RecheckCommand implements Callable<Integer> {
   @Option(
       names = "--runs",
       paramLabel = "N",
-      description = "Number of runs (default: as when it was saved, and at least 40).")
+      description =
+          "Number of runs (default: as when it was saved, and at least 40; on Docker, 3).")
   private Integer runs;
 
   @Option(
@@ -75,6 +79,17 @@ final class RecheckCommand implements Callable<Integer> {
       names = "--save",
       description = "If it fails, write the count into FILE for later comparisons.")
   private boolean save;
+
+  @Option(
+      names = "--on",
+      paramLabel = "sim|docker",
+      description = "Where a stack with its own tests runs (default: sim).")
+  private String on;
+
+  @CommandLine.Parameters(index = "1..*", paramLabel = "COMMAND", description = HostOptions.TESTS)
+  private List<String> tests = new ArrayList<>();
+
+  @Mixin private HostOptions host;
 
   @Mixin private SettingsOption settings;
   @Mixin private ClassPathOption classPath;
@@ -97,6 +112,11 @@ final class RecheckCommand implements Callable<Integer> {
       }
       if (save && !settings.isEmpty()) {
         throw new IllegalArgumentException("--save counts for the file as it is: leave out --set");
+      }
+      Optional<DockerReplay> real = onDocker();
+      if (real.isPresent()) {
+        heartbeat.setStatus("still running the scenario on Docker");
+        return real.get().recheck(Objects.requireNonNullElse(runs, DockerReplay.RECHECKS));
       }
       ScenarioFile known = read();
       int atOnce =
@@ -123,6 +143,30 @@ final class RecheckCommand implements Callable<Integer> {
       throw new CommandFailure(ExitCode.of(e.kind()), e.getMessage(), e);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.HARNESS_FAILED, Reason.of(e), e);
+    }
+  }
+
+  private Optional<DockerReplay> onDocker() {
+    Optional<HostAccess> access = host.access(HostOptions.simOrDocker(on), tests, settings.all());
+    if (access.isPresent() && save) {
+      throw new IllegalArgumentException("--save counts simulated runs: leave it out on Docker");
+    }
+    try {
+      Optional<String> text =
+          DockerReplay.text(path, Optional.empty())
+              .filter(steps -> access.isPresent() || ScenarioSource.isOfDocker(steps));
+      return text.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              new DockerReplay(
+                  DockerReplay.read(
+                      text.get(), classPath.registry(), access, settings, store.path()),
+                  spec.commandLine().getOut(),
+                  spec.commandLine().getErr(),
+                  json));
+    } catch (IOException | ScenarioException | IllegalArgumentException e) {
+      throw new CommandFailure(
+          ExitCode.BAD_ARGUMENTS, "cannot read " + path + ": " + e.getMessage(), e);
     }
   }
 

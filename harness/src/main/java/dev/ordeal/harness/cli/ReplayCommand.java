@@ -29,6 +29,7 @@ import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
@@ -38,6 +39,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,6 +114,11 @@ final class ReplayCommand implements Callable<Integer> {
       description = "Stop at this time of the report, such as 4.25s, and keep the nodes' files.")
   private String until;
 
+  @CommandLine.Parameters(index = "1..*", paramLabel = "COMMAND", description = HostOptions.TESTS)
+  private List<String> tests = new ArrayList<>();
+
+  @Mixin private HostOptions host;
+
   @Mixin private StoreOption store;
 
   @Option(names = "--json", description = "Print one JSON object instead of text.")
@@ -162,6 +169,22 @@ final class ReplayCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     registry = options.registry();
     try (simulator) {
+      Optional<HostAccess> access =
+          host.access(Optional.ofNullable(on), tests, options.settings().all());
+      boolean usesHost = access.filter(given -> !given.equals(HostAccess.NONE)).isPresent();
+      Optional<String> steps = DockerReplay.text(Path.of(what), options.compose());
+      if (usesHost || steps.filter(ScenarioSource::isOfDocker).isPresent()) {
+        if (steps.isEmpty() || versions != null || until != null) {
+          throw new IllegalArgumentException(
+              "a stack on Docker needs a scenario, and neither --versions nor --until");
+        }
+        return new DockerReplay(
+                DockerReplay.read(steps.get(), registry, access, options.settings(), store.path()),
+                out,
+                spec.commandLine().getErr(),
+                json)
+            .replay();
+      }
       checkArguments();
       OptionalInt followedUp = followUp(out);
       if (followedUp.isPresent()) {

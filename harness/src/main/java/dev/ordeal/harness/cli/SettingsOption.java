@@ -34,6 +34,10 @@ final class SettingsOption {
     return changed;
   }
 
+  Map<String, String> all() {
+    return settings;
+  }
+
   boolean isEmpty() {
     return settings.isEmpty();
   }

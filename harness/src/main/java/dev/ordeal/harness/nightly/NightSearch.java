@@ -8,9 +8,11 @@ import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.search.SpaceOptions;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,18 @@ record NightSearch(
     Optional<Integer> threads) {
   private static final List<String> WORDS =
       List.of(
-          "target", "node", "workload", "nemesis", "plant", "known", "compose", "services", "date");
+          "target",
+          "node",
+          "workload",
+          "nemesis",
+          "plant",
+          "known",
+          "compose",
+          "services",
+          "date",
+          "on",
+          "command",
+          "share");
   private static final List<String> KEYS =
       Stream.concat(
               WORDS.stream(),
@@ -42,6 +55,13 @@ record NightSearch(
         .optional("set")
         .ifPresent(set -> set.entries().values().forEach(NightSearch::checkSetting));
     fields.optional("nodes").ifPresent(NightSearch::count);
+    fields
+        .optional("on")
+        .filter(on -> !List.of("sim", "docker").contains(on.text()))
+        .ifPresent(
+            on -> {
+              throw on.wrong("expected sim or docker");
+            });
     return new NightSearch(
         fields.optional("name").map(NightFile::name),
         fields,
@@ -68,6 +88,10 @@ record NightSearch(
     return fields.optional(key).map(Value::text);
   }
 
+  private boolean isOnDocker() {
+    return word("on").map("docker"::equals).orElse(word("command").isPresent());
+  }
+
   Optional<Path> known() {
     return fields
         .optional("known")
@@ -85,7 +109,7 @@ record NightSearch(
             word("target").orElse(word("compose").isPresent() ? TestCommandsTarget.NAME : "paxos"),
             word("node"),
             word("workload"),
-            word("nemesis").orElse("all"),
+            word("nemesis").orElse(isOnDocker() ? ExplorationSpace.MAIN : "all"),
             word("plant"),
             word("compose"),
             word("services"));
@@ -94,6 +118,23 @@ record NightSearch(
         .optional("workload")
         .ifPresent(value -> at(value, () -> registry.workload(value.text())));
     try {
+      if (isOnDocker()) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        fields
+            .optional("set")
+            .ifPresent(
+                set -> set.entries().forEach((key, value) -> settings.put(key, value.scalar())));
+        return options.onDocker(
+            registry,
+            new HostAccess(
+                word("command").map(line -> List.of("sh", "-c", line)).orElse(List.of()),
+                Optional.ofNullable(settings.get(ComposeTarget.SETUP)),
+                word("share")),
+            settings);
+      }
+      if (word("command").or(() -> word("share")).isPresent()) {
+        throw new IllegalArgumentException("'command' and 'share' need 'on: docker'");
+      }
       ExplorationSpace space =
           options.space(
               registry,

@@ -19,6 +19,7 @@ import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
@@ -123,13 +124,20 @@ final class NightSearches {
             }
 
             @Override
+            public void filled(RecoveryCell cell) {
+              say(cell.line());
+            }
+
+            @Override
             public void saved(SearchPage page) {
               outcomes.set(index, SearchOutcome.of(page, night));
               changed.run();
             }
           };
       try (TrialSimulator simulator = TrialSimulator.forSearchOf(time)) {
-        new SimEnvironment().check(plan.space().target());
+        if (!plan.isOnDocker()) {
+          new SimEnvironment().check(plan.space().target());
+        }
         ClusterSearch.run(plan, simulator, progress, interrupted);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -42,6 +42,10 @@ public record RecoveryCell(String service, String fault, State state, long milli
     return List.copyOf(all.values());
   }
 
+  public String line() {
+    return service + ", " + fault + ": " + text();
+  }
+
   /** Returns its entry in the table. */
   public String text() {
     return switch (state) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Follows the faults of a history. If none took effect, the trial did not test what it was to. */
 public final class FaultEffects {
   private final boolean wanted;
-  private boolean anyTookEffect;
+  private int effective;
 
   /** The first fault that had no effect, and what was seen of it. */
   private Optional<String> firstInVain = Optional.empty();
@@ -22,7 +22,11 @@ public final class FaultEffects {
   public static boolean anyIn(History history) {
     FaultEffects faults = new FaultEffects(true);
     history.events().forEach(faults::accept);
-    return faults.anyTookEffect;
+    return faults.effective > 0;
+  }
+
+  int effective() {
+    return effective;
   }
 
   /** Looks at the next event. */
@@ -37,7 +41,7 @@ public final class FaultEffects {
     Object status = evidence.get("status");
     if (Evidence.Status.INSTALLED.word().equals(status)
         || Evidence.Status.PARTLY.word().equals(status)) {
-      anyTookEffect = true;
+      effective++;
     } else if (firstInVain.isEmpty()) {
       firstInVain =
           Optional.of(
@@ -55,7 +59,7 @@ public final class FaultEffects {
 
   /** Returns why the history says nothing about faults, if faults were wanted and that is so. */
   public Optional<String> missing() {
-    if (!wanted || anyTookEffect) {
+    if (!wanted || effective > 0) {
       return Optional.empty();
     }
     return Optional.of(

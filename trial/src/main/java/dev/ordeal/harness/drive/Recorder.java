@@ -18,6 +18,7 @@ public final class Recorder {
   private final Scheduler scheduler;
   private final long originNanos;
   private final Map<EventType, Long> counts = new EnumMap<>(EventType.class);
+  private final FaultEffects faults = new FaultEffects(true);
   private long index;
 
   /** Begins the trial's time now. */
@@ -59,7 +60,13 @@ public final class Recorder {
     if (!event.isNemesis()) {
       counts.merge(type, 1L, Long::sum);
     }
+    faults.accept(event);
     return event;
+  }
+
+  /** Returns how many faults were seen to take effect. */
+  public int effectiveFaults() {
+    return faults.effective();
   }
 
   /** Checkers read the beginning of an error that tells of a mismatch. */

@@ -19,6 +19,9 @@ public interface Containers {
 
   String SDK_FILE = "sdk.jsonl";
 
+  /** How much of the end of a real program's output is kept. */
+  int OUTPUT_CHARS = 1 << 20;
+
   /** Returns the variables that make every process write to {@link #SDK_FILE} in a folder. */
   static Map<String, String> sdkVariables(String folder) {
     return new TreeMap<>(
@@ -50,6 +53,11 @@ public interface Containers {
 
   /** Returns the states of the {@link #containers}, in their order. */
   List<Status> statuses();
+
+  /** Starts a command on this machine, from which only real containers can be reached. */
+  default Execution runOnHost(List<String> command) {
+    throw new UnsupportedOperationException("a command on the host needs Docker");
+  }
 
   /** Gives a stopped node an address that no container has had, and returns it. */
   String move(String node);
@@ -98,6 +106,11 @@ public interface Containers {
 
     /** Kills the program and the processes that it has started; {@link #exit} then completes. */
     void kill();
+
+    /** Returns what a program that has not ended has printed, if that can be known. */
+    default String outputSoFar() {
+      return "";
+    }
   }
 
   /**

@@ -33,7 +33,7 @@ public record Coverage(
   private static final int NAMED = 5;
 
   /** The coverage before the first trial. */
-  static final Coverage NONE =
+  public static final Coverage NONE =
       new Coverage(0, 0, List.of(), Collections.emptySortedSet(), Collections.emptySortedSet());
 
   /** Why some trials had no verdict, in the words of the first of them. */

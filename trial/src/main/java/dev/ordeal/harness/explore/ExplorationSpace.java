@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.shell.Shell;
@@ -33,6 +34,7 @@ import dev.ordeal.nemesis.PartitionFault;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.WorkloadPlan;
+import dev.ordeal.workload.settings.Nearest;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -71,6 +73,9 @@ public record ExplorationSpace(
     boolean hasActions) {
   private static final String ALL = "all";
 
+  /** The nemesis of a recovery table on Docker that has only its main faults. */
+  public static final String MAIN = "main";
+
   /** Faults that find most defects of whole programs, although {@code all} leaves them out. */
   private static final List<String> OF_PROGRAMS = List.of("restarts", "power", "disk:slow");
 
@@ -106,6 +111,19 @@ public record ExplorationSpace(
    */
   public static ExplorationSpace of(
       Target target, WorkloadPlan workload, Faults known, String nemesis) {
+    if (ComposeTarget.hostOf(target).isPresent()) {
+      List<String> columns =
+          Stream.of(ServiceFault.values()).map(ServiceFault::fault).distinct().toList();
+      List<String> named =
+          List.of(ALL, MAIN).contains(nemesis) ? columns : List.of(nemesis.split(" *, *", -1));
+      for (String fault : named) {
+        if (!columns.contains(fault)) {
+          throw new IllegalArgumentException(
+              "--nemesis: " + Nearest.unknown("fault of a recovery table", fault, columns));
+        }
+      }
+      return new ExplorationSpace(target, workload, known, nemesis, named);
+    }
     Optional<WalkText> walk = WalkText.parse(nemesis);
     if (walk.isPresent()) {
       boolean alone = !nemesis.contains(",");

@@ -272,6 +272,12 @@ public final class FailureStore {
     Stored whole = stored.get(path);
     int threads = path.walks() ? 1 : SimEnvironment.threads(space.target());
     try {
+      if (RecoveryStrategy.isMinimal(space, path) && whole.outcome().run().isPresent()) {
+        Shrinker.Shrunk cell =
+            new Shrinker.Shrunk(whole.outcome().scenario(), whole.outcome(), true);
+        write(path, cell, "Found by exploration.");
+        return new Kept(whole.run().path(), Optional.of(cell.scenario()), Optional.of(cell));
+      }
       Optional<Shrinker.Shrunk> shrunk =
           whole.outcome().failure().isEmpty()
               ? Optional.empty()

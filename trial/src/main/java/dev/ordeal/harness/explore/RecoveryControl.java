@@ -33,8 +33,7 @@ final class RecoveryControl {
 
   private synchronized Optional<SimulatedTrial> failed(
       WalkStep.WatchSuite watch, TrialPlan plan, TrialSimulator simulator) throws TrialException {
-    if (passed.stream()
-        .noneMatch(each -> each.runs() >= watch.runs() && each.nanos() >= watch.nanos())) {
+    if (passed.stream().noneMatch(each -> each.covers(watch))) {
       Scenario scenario =
           new Scenario(plan, List.of(), List.of(), Optional.empty())
               .withSteps(

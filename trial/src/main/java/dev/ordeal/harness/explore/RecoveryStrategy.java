@@ -86,6 +86,14 @@ public final class RecoveryStrategy implements Strategy {
         .toList();
   }
 
+  /**
+   * Returns whether a path is a cell of a recovery table that needs neither shrinking nor suspects.
+   */
+  public static boolean isMinimal(ExplorationSpace space, SeedPath path) {
+    return path.kind() == SeedPath.Kind.CELL
+        && trials(space).filter(all -> all.isMinimal(number(path))).isPresent();
+  }
+
   /** Returns the number of a path's trial. */
   public static int number(SeedPath path) {
     return path.changes().get(0);

@@ -121,7 +121,7 @@ public record SeedPath(long seed, List<Integer> changes, Kind kind) {
   }
 
   private TrialPlan drawn(ExplorationSpace space) {
-    if (walks() && space.walkFaults().isEmpty()) {
+    if (walks() && space.walkFaults().isEmpty() && RecoveryStrategy.trials(space).isEmpty()) {
       throw new IllegalArgumentException(
           "a walk needs one of the faults " + String.join(", ", WalkText.WAYS));
     }

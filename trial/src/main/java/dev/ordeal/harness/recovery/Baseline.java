@@ -30,4 +30,9 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
         .max()
         .orElse(SLACK.toNanos());
   }
+
+  /** Returns how long a stack that works is watched. */
+  public Duration watchLength() {
+    return Duration.ofNanos(Math.max(Watch.LENGTH, runNanos) + runNanos);
+  }
 }

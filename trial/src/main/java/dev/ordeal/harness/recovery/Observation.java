@@ -18,7 +18,7 @@ public record Observation(
    *
    * @param how such as {@code exit code 1}
    */
-  public record Exit(String service, String how, boolean staysDown) {
+  public record Exit(String service, String how, boolean staysDown, boolean isError) {
     public String words() {
       return service + (staysDown ? " stays down after " : " crashed with ") + how;
     }
@@ -28,7 +28,7 @@ public record Observation(
     return new Observation(beganNanos, endedNanos, testError, output, seen);
   }
 
-  boolean isGood() {
+  public boolean isGood() {
     return testError.isEmpty() && exits.isEmpty();
   }
 

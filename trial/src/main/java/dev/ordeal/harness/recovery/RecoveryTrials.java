@@ -74,6 +74,11 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
         : REPEATED.get((round - FIRST_REPEATED) % REPEATED.size());
   }
 
+  /** Returns whether a trial has one fault of one service, so that shrinking would gain nothing. */
+  public boolean isMinimal(int number) {
+    return round(number).hasOneFault() && cell(number).fault() != ServiceFault.STARTS_LATE;
+  }
+
   /** Returns the number of the {@link Round#UNDISTURBED} trial of the same cell. */
   public int undisturbed(int number) {
     return cells.size() + number % cells.size();
@@ -139,7 +144,7 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
     return new ProbeSteps(all);
   }
 
-  private List<WalkStep> steps(Cell cell) {
+  public List<WalkStep> steps(Cell cell) {
     return cell.fault.steps(cell.service, services);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.scenario;
 
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Limits;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 public final class ScenarioSource {
   private static final Pattern TARGET_LINE =
       Pattern.compile("(?m)^(target +)(\\S+)(.* compose=)\"([^\"\\\\]+)\"");
+
+  private static final String ON_DOCKER = " " + ComposeTarget.ON_DOCKER + "=true";
 
   private ScenarioSource() {}
 
@@ -50,6 +53,16 @@ public final class ScenarioSource {
     return line.replaceFirst(
         Matcher.quoteReplacement(
             line.group(1) + target + line.group(3) + Json.JSON.writeValueAsString(files)));
+  }
+
+  /** Returns whether the text of a scenario was recorded on Docker. */
+  public static boolean isOfDocker(String text) {
+    return text.lines().anyMatch(line -> line.startsWith("target ") && line.contains(ON_DOCKER));
+  }
+
+  /** Returns a text whose stack is read for Docker, which needs nothing of the simulator. */
+  public static String forDocker(String text) {
+    return isOfDocker(text) ? text : TARGET_LINE.matcher(text).replaceFirst("$0" + ON_DOCKER);
   }
 
   private static String find(String name, Path scenario) {

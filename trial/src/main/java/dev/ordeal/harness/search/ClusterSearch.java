@@ -127,6 +127,9 @@ public final class ClusterSearch {
       SearchProgress progress,
       BooleanSupplier interrupted)
       throws TrialException, IOException, InterruptedException {
+    if (plan.isOnDocker()) {
+      return new DockerSearch(plan, progress, interrupted).run();
+    }
     List<SeedPath> earlier =
         plan.corpus().isEmpty() ? List.of() : new SeedFile(plan.corpus().get().path(), "").read();
     ClusterSearch search = new ClusterSearch(plan, simulator, progress, interrupted);
@@ -353,7 +356,13 @@ public final class ClusterSearch {
                     outcome.run().ifPresent(counts::add);
                     outcome.run().ifPresent(run -> warnOnce(path, run.course()));
                     progress.ran(outcome.plan());
-                    recovery.flatMap(table -> table.add(path, outcome)).ifPresent(progress::filled);
+                    recovery
+                        .flatMap(table -> table.add(path, outcome))
+                        .ifPresent(
+                            cell -> {
+                              progress.filled(cell);
+                              changed();
+                            });
                     if (outcome.failure().isPresent()) {
                       list.count(path, triage.signature(outcome));
                     }

@@ -1,11 +1,16 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.report.secret.Secrets;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -24,10 +29,15 @@ public record Commands(
     BiFunction<Path, List<String>, String> recheck) {
   /** Returns those of the command line, for a search with these further options. */
   public static Commands of(ExplorationSpace space, List<String> options) {
+    Optional<HostAccess> host = ComposeTarget.hostOf(space.target());
+    String ending = host.map(HostAccess::options).orElse("");
     String search =
         Shell.ordeal("explore")
-            + space.replayCommand().substring(Shell.ordeal("replay").length())
-            + options.stream().map(each -> " " + Shell.quoted(each)).collect(Collectors.joining());
+            + (host.isPresent()
+                ? ofDocker(space)
+                : space.replayCommand().substring(Shell.ordeal("replay").length()))
+            + options.stream().map(each -> " " + Shell.quoted(each)).collect(Collectors.joining())
+            + ending;
     return new Commands(
         search,
         Optional.empty(),
@@ -36,6 +46,23 @@ public record Commands(
                 + settings.stream()
                     .map(each -> " --set " + Shell.quoted(each))
                     .collect(Collectors.joining())
-                + UserClassPath.option());
+                + UserClassPath.option()
+                + ending);
+  }
+
+  private static String ofDocker(ExplorationSpace space) {
+    Map<String, Object> settings = new LinkedHashMap<>(space.target().settings().changes());
+    settings.putAll(space.workload().settings().changes());
+    settings.remove(ComposeTarget.ON_DOCKER);
+    settings.values().removeIf(HostAccess.ON_HOST::equals);
+    return Secrets.masked(settings).entrySet().stream()
+            .map(
+                each ->
+                    ComposeTarget.OPTIONS.contains(each.getKey())
+                        ? " --" + each.getKey() + " " + Shell.quoted(each.getValue().toString())
+                        : " --set " + Shell.quoted(each.toString()))
+            .collect(Collectors.joining())
+        + " --nemesis "
+        + space.nemesis();
   }
 }

@@ -21,8 +21,6 @@ record KnownFailures(
     FailureList list,
     TrialSimulator simulator,
     Consumer<String> notes) {
-  /** A failure in this subfolder is not accepted. */
-  private static final String FIXED = "fixed";
 
   private record Checked(ScenarioFile file, Scenario scenario, Recheck runs) {}
 
@@ -79,7 +77,7 @@ record KnownFailures(
               plan.rechecks(deadline, simulator)
                   .cutOffAt(cutOff)
                   .untilItFails(
-                      isAccepted(path) ? scenario.failingAtStall() : scenario, file.saved())));
+                      plan.accepts(path) ? scenario.failingAtStall() : scenario, file.saved())));
     } catch (IOException | TrialException | IllegalArgumentException e) {
       list.put(
           new ListedFailure(
@@ -93,17 +91,12 @@ record KnownFailures(
     }
   }
 
-  private boolean isAccepted(Path path) {
-    return !path.startsWith(folder.resolve(FIXED))
-        && !plan.gone().contains(folder.relativize(path).toString());
-  }
-
   private void add(Checked checked) throws TrialException, IOException {
     Path path = checked.file.path();
     Recheck runs = checked.runs;
     State state =
         switch (runs.answer()) {
-          case STILL_FAILS -> isAccepted(path) ? State.KNOWN : State.BACK_AGAIN;
+          case STILL_FAILS -> plan.accepts(path) ? State.KNOWN : State.BACK_AGAIN;
           case FAILS_IN_ANOTHER_WAY, CANNOT_TELL -> State.NOT_CHECKED;
           case NOT_SEEN, FIXED -> State.NO_LONGER_SEEN;
         };

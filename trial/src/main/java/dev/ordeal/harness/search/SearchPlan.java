@@ -73,6 +73,19 @@ public record SearchPlan(
     return known;
   }
 
+  public boolean isOnDocker() {
+    return ComposeTarget.hostOf(space.target()).isPresent();
+  }
+
+  /**
+   * Returns whether a file of the known folder may fail. One in the subfolder {@code fixed} may
+   * not.
+   */
+  boolean accepts(Path file) {
+    Path below = known.orElseThrow().relativize(file);
+    return !below.startsWith("fixed") && !gone.contains(below.toString());
+  }
+
   /** Returns the name that the user gave it, or else its Compose files or its target. */
   String subject() {
     return ComposeTarget.of(space.target())

@@ -14,6 +14,7 @@ import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -89,8 +90,16 @@ final class SimulatedTable {
       table().shortfall(took).ifPresent(all::add);
     } else if (!haveTestsPassed) {
       all.add(
-          "If the tests pass on Docker, the simulator may be the cause. This runs them there: "
-              + target.suiteOnDocker());
+          "The simulator may be the cause. This runs the stack on Docker, where it can reach the network: "
+              + Secrets.masked(
+                  Shell.ordeal(
+                      "explore",
+                      "--on",
+                      "docker",
+                      "--compose",
+                      target.files(),
+                      "--set",
+                      "tests=" + target.settings().changes().get(ComposeTarget.TESTS))));
     }
     return all;
   }

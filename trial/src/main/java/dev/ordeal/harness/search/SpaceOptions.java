@@ -1,6 +1,7 @@
 package dev.ordeal.harness.search;
 
 import dev.ordeal.check.transaction.IsolationLevel;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.jvm.StartDate;
@@ -11,12 +12,20 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.ChosenImage;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.stdio.StdioTarget;
 import dev.ordeal.workload.TransactionWorkloads;
+import dev.ordeal.workload.settings.Nearest;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The options of {@code explore} that choose a space, without settings and nodes. */
 public record SpaceOptions(
@@ -47,6 +56,49 @@ public record SpaceOptions(
                         DockerEnvironment.SERVICES,
                         services.orElse(""))))
         .orElse(named);
+  }
+
+  /** Returns the space of a stack on Docker. */
+  public ExplorationSpace onDocker(
+      Registry registry, HostAccess host, Map<String, String> settings) {
+    if (compose.isEmpty()
+        || !target.equals(TestCommandsTarget.NAME)
+        || Stream.of(node, workload, plant).anyMatch(Optional::isPresent)) {
+      throw new IllegalArgumentException(
+          "on Docker, a search judges a stack by its own tests: give --compose, and no target or workload; 'test --on docker' runs those");
+    }
+    if (!host.tests().isEmpty() && settings.containsKey(ComposeTarget.TESTS)) {
+      throw new IllegalArgumentException(
+          "give the tests either by --set tests or after --, not both");
+    }
+    Map<String, Object> ofStack =
+        new TreeMap<>(
+            Map.of(
+                DockerEnvironment.COMPOSE,
+                compose.get(),
+                DockerEnvironment.SERVICES,
+                services.orElse("")));
+    Settings limits = new CommandWorkload().settings();
+    List<String> names =
+        Stream.concat(
+                Stream.of(ComposeTarget.TESTS, ComposeTarget.SETUP, "jobs"),
+                limits.declared().stream().map(Setting::name))
+            .toList();
+    for (Map.Entry<String, String> each : settings.entrySet()) {
+      if (limits.find(each.getKey()).isPresent()) {
+        limits = limits.parse(each.getKey(), each.getValue());
+      } else if (names.contains(each.getKey())) {
+        ofStack.put(each.getKey(), each.getValue());
+      } else {
+        throw new IllegalArgumentException(
+            Nearest.unknown("setting on Docker", each.getKey(), names));
+      }
+    }
+    return ExplorationSpace.of(
+        TrialSimulator.withRoles(ComposeTarget.onDocker(ofStack, host)),
+        new CommandWorkload(limits),
+        registry.faults(),
+        nemesis);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Shortcuts;
@@ -184,6 +185,9 @@ final class Triage implements SearchListener {
                 ? Duration.ZERO
                 : Collections.min(List.of(share, plan.shrinkLimit(each)));
     for (Finding each : findings) {
+      if (RecoveryStrategy.isMinimal(space, each.path())) {
+        continue;
+      }
       progress.say(
           "%s at seed %s; shrinking it for up to %s"
               .formatted(
@@ -221,7 +225,8 @@ final class Triage implements SearchListener {
     }
     Duration most = plan.shrinkLimit(finding).dividedBy(4);
     Deadline reducing = deadline.share(0.6).atMost(most);
-    FailureStore.Kept kept = withFewestNeeds(finding, first, reducing);
+    FailureStore.Kept kept =
+        RecoveryStrategy.isMinimal(space, path) ? first : withFewestNeeds(finding, first, reducing);
     Shrinker.Shrunk shrunk = kept.shrunk().orElseThrow();
     Signature signature = Signature.of(shrunk.failure(), shrunk.scenario(), space);
     boolean isDuplicate = settled().stream().anyMatch(signature::is);

@@ -85,6 +85,10 @@ public record ComposeService(String name, JsonNode keys) {
     return keys.path("volumes").valueStream().map(VolumeMount::of).toList();
   }
 
+  public boolean hasOwnNetwork() {
+    return !text("network_mode").orElse("").matches("host|none|(service|container):.*");
+  }
+
   public boolean hasFixedAddress() {
     return !keys.path("networks").findValues("ipv4_address").isEmpty();
   }

@@ -43,6 +43,15 @@ public record PortMapping(Optional<String> published, String target, String prot
     return numbers(target);
   }
 
+  public List<Integer> publishedPorts() {
+    return published.map(PortMapping::numbers).orElse(List.of());
+  }
+
+  /** Returns the entry that publishes it to this machine only. */
+  public String onLoopback() {
+    return "127.0.0.1:" + published.orElse("") + ":" + target + "/" + protocol;
+  }
+
   private static List<Integer> numbers(String ports) {
     Matcher range = RANGE.matcher(ports);
     return range.matches()

@@ -2,8 +2,12 @@ package dev.ordeal.harness.stack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.workload.settings.Nearest;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -18,6 +22,8 @@ public record Stack(List<ComposeService> services) {
       Pattern.compile(
           "(.*[-_.])?((smoke)?tests?|tester|test[-_]?runner|e2e|smoke|specs?|sut|pytest|cypress|playwright|newman)");
 
+  private static final Pattern JOB =
+      Pattern.compile("(.*[-_.])?(migrate|migrations?|migrator|seeder|setup|init|fixtures)|seed");
   private static final Pattern PREPARES = Pattern.compile("migrat|seed|setup|init|fixture");
 
   private static boolean isNameOfTests(String service) {
@@ -76,6 +82,33 @@ public record Stack(List<ComposeService> services) {
   /** Returns the services whose end another one waits for. Other jobs show only when they run. */
   public List<String> jobs() {
     return awaited(ComposeService.Condition.SERVICE_COMPLETED_SUCCESSFULLY);
+  }
+
+  /** Returns the services that are named like a migration, and show no sign of being a server. */
+  public List<String> likelyJobs() {
+    return services.stream()
+        .filter(
+            each ->
+                JOB.matcher(each.name()).matches()
+                    && !each.restartPolicy().afterSuccess()
+                    && each.ports().isEmpty()
+                    && each.health().test().isEmpty())
+        .map(ComposeService::name)
+        .toList();
+  }
+
+  /** Returns the services that depend on one, directly or not. */
+  public Set<String> needing(String service) {
+    Set<String> all = new TreeSet<>();
+    for (Deque<String> open = new ArrayDeque<>(List.of(service)); !open.isEmpty(); ) {
+      String next = open.remove();
+      services.stream()
+          .filter(other -> other.dependsOn(next))
+          .map(ComposeService::name)
+          .filter(all::add)
+          .forEach(open::add);
+    }
+    return all;
   }
 
   public boolean hasDependents(String service) {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.target;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The ordinary tests of a Compose file, which know nothing of faults.
@@ -13,21 +14,39 @@ import java.util.Optional;
  * @param ownService the service that exists only to run them
  * @param isOfHealth whether they are health checks and ports, which must tolerate being interrupted
  * @param note tells the user which tests these are
+ * @param setup must succeed once after each fresh start, before the first run
  */
 public record TestSuite(
-    List<Check> checks, Optional<String> ownService, boolean isOfHealth, String note) {
+    List<Check> checks,
+    Optional<String> ownService,
+    boolean isOfHealth,
+    String note,
+    Optional<Check> setup) {
+  public TestSuite(
+      List<Check> checks, Optional<String> ownService, boolean isOfHealth, String note) {
+    this(checks, ownService, isOfHealth, note, Optional.empty());
+  }
+
+  /** A part of the tests. */
+  public sealed interface Check {}
+
   /** A check of each container of a service. */
-  public sealed interface Check {
+  public sealed interface InService extends Check {
     String service();
   }
 
+  /**
+   * A command on this machine that must exit with 0. It has no words until the user has named them.
+   */
+  public record OnHost(List<String> words) implements Check {}
+
   /** A command that must exit with 0. */
-  public record Command(String service, List<String> words) implements Check {}
+  public record Command(String service, List<String> words) implements InService {}
 
   /**
    * One of these ports must be open. Files often publish others that are not, as for a debugger.
    */
-  public record OpenPort(String service, List<Integer> ports) implements Check {}
+  public record OpenPort(String service, List<Integer> ports) implements InService {}
 
   /** Returns the tests of a target that has neither clients nor test commands. */
   public static Optional<TestSuite> of(Target target) {
@@ -35,7 +54,30 @@ public record TestSuite(
   }
 
   public boolean runsIn(String service) {
-    return checks.stream().anyMatch(check -> check.service().equals(service));
+    return checks.stream()
+        .anyMatch(check -> check instanceof InService in && in.service().equals(service));
+  }
+
+  public TestSuite withSetup(Optional<Check> first) {
+    return new TestSuite(checks, ownService, isOfHealth, note, first);
+  }
+
+  public boolean usesHost() {
+    return Stream.concat(checks.stream(), setup.stream()).anyMatch(OnHost.class::isInstance);
+  }
+
+  /** Says which command on the host the user must name again. */
+  public Optional<String> unnamed() {
+    Check missing = new OnHost(List.of());
+    if (checks.contains(missing)) {
+      return Optional.of(
+          "its tests ran on the host, and a scenario runs nothing there by itself: end the command with '-- COMMAND'");
+    }
+    return setup
+        .filter(missing::equals)
+        .map(
+            any ->
+                "its set-up ran on the host, and a scenario runs nothing there by itself: add --set setup=COMMAND");
   }
 
   /** Changes the keys of a service so that the tests' own container only waits for commands. */

@@ -195,6 +195,10 @@ public sealed interface WalkStep {
   record WatchSuite(int runs, long nanos) implements OfSuite {
     /** The same watch as after a fault. */
     public static final WatchSuite USUAL = new WatchSuite(0, 0);
+
+    public boolean covers(WatchSuite other) {
+      return runs >= other.runs && nanos >= other.nanos;
+    }
   }
 
   /** Stops the stack, expects the tests to fail, and ends the trial. */

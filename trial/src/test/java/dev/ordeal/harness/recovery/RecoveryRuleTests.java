@@ -209,7 +209,7 @@ class RecoveryRuleTests {
     dying.exits =
         stack ->
             stack.seconds() >= 29 && !stack.restartedAt.containsKey("worker")
-                ? List.of(new Observation.Exit("worker", "exit code 1", true))
+                ? List.of(new Observation.Exit("worker", "exit code 1", true, true))
                 : List.of();
 
     assertThat(dying.judge().words()).contains("worker stays down", "once worker was restarted");

@@ -5,10 +5,12 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryRule;
 import dev.ordeal.harness.recovery.Rule;
 import dev.ordeal.harness.recovery.ServiceFault;
+import dev.ordeal.harness.recovery.SetupRule;
 import dev.ordeal.harness.recovery.StartRule;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
@@ -41,12 +43,14 @@ final class RecoveryCheck implements OwnTests {
   private SuiteRunner tests;
   private ServiceExits exits;
   private Optional<Baseline> baseline = Optional.empty();
+  private RecoveryListener listener;
   private long lastRunNanos;
 
   /** Since when the stack is known to work, and the steps that were taken until then. */
   private long soundNanos;
 
   private int soundSteps;
+  private int soundFaults;
   private final List<Observation> runsInFaults = new ArrayList<>();
   private boolean passedInFault;
 
@@ -67,8 +71,26 @@ final class RecoveryCheck implements OwnTests {
     this.trial = trial;
     this.driver = driver;
     history = new CommandHistory(trial.recorder());
-    tests = new SuiteRunner(trial, history, suite.checks());
+    listener = walk.orElse(null) instanceof RecoveryListener own ? own : RecoveryListener.NONE;
     exits = new ServiceExits((Containers) trial.deployment());
+    if (suite.setup().isEmpty()) {
+      start(walk);
+      return;
+    }
+    tests = new SuiteRunner(trial, history, List.of(suite.setup().get())).once();
+    follow(
+        new SetupRule(now(), settings.get(CommandWorkload.SETUP_LIMIT)),
+        result -> {
+          if (result.outcome().isPass()) {
+            start(walk);
+          } else {
+            end(result);
+          }
+        });
+  }
+
+  private void start(Optional<Walk> walk) {
+    tests = new SuiteRunner(trial, history, suite.checks());
     follow(
         new StartRule(now(), settings.get(CommandWorkload.SETUP_LIMIT)),
         result -> started(result, walk));
@@ -78,6 +100,7 @@ final class RecoveryCheck implements OwnTests {
     if (result.outcome().isPass()) {
       baseline = Optional.of(new Baseline(lastRunNanos, exits.watchRunning()));
       soundNanos = now();
+      listener.started(baseline.get());
       driver.beginFaults(walk);
     } else {
       end(result);
@@ -123,6 +146,7 @@ final class RecoveryCheck implements OwnTests {
       end(result);
       return;
     }
+    tell(result);
     checked = Optional.of(result);
     soundNanos = now();
     soundSteps = driver.taken().size();
@@ -158,7 +182,8 @@ final class RecoveryCheck implements OwnTests {
     if (hasNewFaults()) {
       tests.whenIdle(() -> follow(recovery(suspects()), this::end));
     } else if (checked.isPresent() && newSteps().isEmpty()) {
-      end(checked.get());
+      history.recovered(checked.get());
+      driver.endTrial();
     } else {
       follow(new ControlRule(baseline.orElseThrow(), WalkStep.WatchSuite.USUAL, now()), this::end);
     }
@@ -210,7 +235,9 @@ final class RecoveryCheck implements OwnTests {
         runLimit(),
         run -> {
           lastRunNanos = run.endedNanos() - run.beganNanos();
-          Rule.Next next = rule.after(run.with(exits.look()));
+          Observation seen = run.with(exits.look());
+          listener.observed(seen);
+          Rule.Next next = rule.after(seen);
           if (next instanceof Rule.Done done) {
             then.accept(done.result());
           } else {
@@ -256,7 +283,13 @@ final class RecoveryCheck implements OwnTests {
                     }));
   }
 
+  private void tell(RecoveryResult result) {
+    listener.decided(result, trial.recorder().effectiveFaults() > soundFaults);
+    soundFaults = trial.recorder().effectiveFaults();
+  }
+
   private void end(RecoveryResult result) {
+    tell(result);
     history.recovered(result);
     driver.endTrial();
   }

@@ -61,7 +61,7 @@ final class ServiceExits {
             ? Secrets.masked(now.crashes().get(now.crashes().size() - 1))
             : "exit code " + now.exitCode();
     return staysDown || hasCrashed
-        ? Optional.of(new Observation.Exit(now.service(), how, staysDown))
+        ? Optional.of(new Observation.Exit(now.service(), how, staysDown, hasCrashed))
         : Optional.empty();
   }
 }

@@ -23,9 +23,12 @@ final class SuiteRunner {
   private static final int LINES_OF_ERROR = 3;
   private static final int ERROR_CHARS = 300;
 
-  private record Part(String name, Containers.Container container, TestSuite.Check check) {}
+  /** A check, and its container unless it runs on the host. */
+  private record Part(
+      String name, Optional<Containers.Container> container, TestSuite.Check check) {}
 
   private final Scheduler scheduler;
+  private final Containers containers;
   private final CommandHistory history;
   private final List<Part> parts = new ArrayList<>();
   private final Deque<Runnable> queue = new ArrayDeque<>();
@@ -33,16 +36,27 @@ final class SuiteRunner {
   SuiteRunner(RunningTrial trial, CommandHistory history, List<TestSuite.Check> checks) {
     this.scheduler = trial.scheduler();
     this.history = history;
+    containers = (Containers) trial.deployment();
     for (TestSuite.Check check : checks) {
-      new TestContainers((Containers) trial.deployment())
-          .byName()
-          .forEach(
-              (name, container) -> {
-                if (container.service().equals(check.service())) {
-                  parts.add(new Part(name, container, check));
-                }
-              });
+      if (check instanceof TestSuite.InService in) {
+        new TestContainers(containers)
+            .byName()
+            .forEach(
+                (name, container) -> {
+                  if (container.service().equals(in.service())) {
+                    parts.add(new Part(name, Optional.of(container), check));
+                  }
+                });
+      } else {
+        parts.add(new Part("host", Optional.empty(), check));
+      }
     }
+  }
+
+  /** Makes it run in only one replica. */
+  SuiteRunner once() {
+    parts.subList(1, parts.size()).clear();
+    return this;
   }
 
   /** Runs the tests once earlier runs have ended. A command that exceeds the limit is killed. */
@@ -102,7 +116,7 @@ final class SuiteRunner {
         };
     if (part.check instanceof TestSuite.OpenPort open) {
       Optional<String> problem =
-          open.ports().stream().anyMatch(part.container::listens)
+          open.ports().stream().anyMatch(part.container.orElseThrow()::listens)
               ? Optional.empty()
               : Optional.of(
                   part.name
@@ -112,11 +126,14 @@ final class SuiteRunner {
                           .collect(Collectors.joining(" or ")));
       scheduler.execute(() -> end.accept("", problem));
     } else {
+      String place = part.container.isPresent() ? "in " + part.name : "on the host";
       await(
-          part.container.run(((TestSuite.Command) part.check).words()),
+          part.check instanceof TestSuite.OnHost command
+              ? containers.runOnHost(command.words())
+              : part.container.orElseThrow().run(((TestSuite.Command) part.check).words()),
           limit,
           (output, problem) ->
-              end.accept(output, problem.map(words -> "the command in " + part.name + " " + words)),
+              end.accept(output, problem.map(words -> "the command " + place + " " + words)),
           hasEnded);
     }
   }
@@ -132,7 +149,9 @@ final class SuiteRunner {
             scheduler.now() + limit.toNanos(),
             () -> {
               execution.kill();
-              end.accept("", Optional.of("did not end within " + Durations.text(limit)));
+              end.accept(
+                  execution.outputSoFar(),
+                  Optional.of("did not end within " + Durations.text(limit)));
             });
     execution
         .exit()

@@ -29,6 +29,17 @@ final class ComposeSettings {
           ComposeTarget.TESTS,
           "TESTS",
           "Tests that judge recovery: SERVICE, 'SERVICE: COMMAND' or " + SuiteChoice.HEALTH_CHECKS);
+  static final Setting<String> SETUP =
+      text(
+          ComposeTarget.SETUP,
+          "COMMAND",
+          "Runs once after each fresh start: 'SERVICE: COMMAND', or with Docker a command on this machine");
+  static final Setting<Boolean> ON_DOCKER =
+      new Setting<>(
+          ComposeTarget.ON_DOCKER,
+          ValueType.flag(),
+          false,
+          "Whether the trial was recorded on Docker");
   static final Setting<String> IMAGES =
       text("images", "DIGESTS", "Images with which the trial was recorded");
   static final Setting<String> CONFIG =
@@ -41,6 +52,8 @@ final class ComposeSettings {
           SERVING,
           JOBS,
           TESTS,
+          SETUP,
+          ON_DOCKER,
           ChosenImage.SETTING,
           UpgradableTarget.UPGRADE_TO,
           IMAGES,

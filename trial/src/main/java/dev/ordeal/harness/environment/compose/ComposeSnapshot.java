@@ -100,7 +100,7 @@ public record ComposeSnapshot(
   }
 
   /** No trial exists yet whose listener could show a build, which may take minutes. */
-  private static LaunchProgress progress() {
+  static LaunchProgress progress() {
     Set<String> shown = new HashSet<>();
     return (phase, detail) -> {
       if (shown.add(phase)) {

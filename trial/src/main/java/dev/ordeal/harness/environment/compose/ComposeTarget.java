@@ -13,6 +13,7 @@ import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodePortsTarget;
@@ -38,9 +39,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +62,11 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   /** The setting that names the {@link TestSuite}. It decides which services are nodes. */
   public static final String TESTS = "tests";
 
+  public static final String SETUP = "setup";
+
+  /** The setting that says that nothing was prepared for the simulator. */
+  public static final String ON_DOCKER = "on-docker";
+
   /** How long a migration may take. */
   public static final Duration JOB_LIMIT = Duration.ofMinutes(5);
 
@@ -67,21 +75,41 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   private final Target clients;
   private final Settings given;
   private final Stack stack;
-  private final SimulatedStack simulated;
+  private final Optional<SimulatedStack> simulated;
+  private final HostAccess host;
   private final ComposeLayout layout;
 
   private final List<Port> ports;
   private final Optional<TestSuite> suite;
 
-  private ComposeTarget(Target clients, Settings given) {
+  private ComposeTarget(Target clients, Settings given, HostAccess host) {
+    this.host = host;
     this.clients = clients;
     this.given = given;
-    simulated = new SimulatedStack(SimulatedStack.read(clients, given), given);
-    stack = Stack.of(simulated.snapshot().tree());
+    simulated =
+        given.get(ComposeSettings.ON_DOCKER)
+            ? Optional.empty()
+            : Optional.of(new SimulatedStack(SimulatedStack.read(clients, given), given));
+    stack = stackOf(clients, given);
     layout = ComposeLayout.of(stack, given);
     suite =
         ComposeSettings.given(given, ComposeSettings.TESTS)
-            .map(value -> suiteChoice().read(value, layout.jobs()));
+            .map(value -> suiteChoice().read(value, layout.jobs()))
+            .map(
+                tests ->
+                    tests.withSetup(
+                        ComposeSettings.given(given, ComposeSettings.SETUP)
+                            .map(suiteChoice()::setup)));
+    if (simulated.isPresent() && suite.filter(TestSuite::usesHost).isPresent()) {
+      throw new IllegalArgumentException(
+          "a command on this machine cannot reach a simulated stack: write 'SERVICE: COMMAND', or add --on docker");
+    }
+    if (suite.isEmpty()
+        && ComposeSettings.given(given, ComposeSettings.SETUP).isPresent()
+        && !TestCommandsTarget.isIn(clients)) {
+      throw new IllegalArgumentException(
+          "setup prepares a stack for its tests: leave out --target");
+    }
     if (suite.isPresent() && !TestCommandsTarget.isIn(clients)) {
       throw new IllegalArgumentException(
           "tests take the place of a target's clients: leave out --target");
@@ -118,17 +146,58 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     String files = ComposeSettings.FILES.name();
     return settings.containsKey(files) && target.settings().find(files).isEmpty()
         ? create(
-            target, ComposeSettings.merged(ComposeSettings.NONE, target.settings()).with(settings))
+            target,
+            ComposeSettings.merged(ComposeSettings.NONE, target.settings()).with(settings),
+            HostAccess.NONE)
         : target.with(settings);
   }
 
-  private static ComposeTarget create(Target clients, Settings merged) {
+  /** Returns the stack of some settings for Docker, where its own tests judge it. */
+  public static ComposeTarget onDocker(Map<String, Object> settings, HostAccess host) {
+    Settings own = ComposeSettings.NONE.with(settings).with(ComposeSettings.ON_DOCKER, true);
+    own = host.tests().isEmpty() ? own : own.with(ComposeSettings.TESTS, HostAccess.ON_HOST);
+    return create(new TestCommandsTarget(), own, host);
+  }
+
+  private static Stack stackOf(Target clients, Settings own) {
+    return own.get(ComposeSettings.ON_DOCKER)
+        ? DockerStack.of(own.get(ComposeSettings.FILES)).stack()
+        : Stack.of(SimulatedStack.read(clients, own).tree());
+  }
+
+  /** Returns what a target may use on this machine; empty unless it was made {@link #onDocker}. */
+  public static Optional<HostAccess> hostOf(Target target) {
+    return of(target).filter(compose -> compose.simulated.isEmpty()).map(compose -> compose.host);
+  }
+
+  /** Returns a copy in which these services are jobs, and not nodes. */
+  public Target withJobs(List<String> ended) {
+    String nodes =
+        services().stream()
+            .map(Service::name)
+            .filter(name -> !ended.contains(name))
+            .collect(Collectors.joining(","));
+    return with(
+        Map.of(
+            ComposeSettings.NODES.name(),
+            nodes,
+            ComposeSettings.JOBS.name(),
+            Stream.concat(jobs().stream(), ended.stream())
+                .distinct()
+                .collect(Collectors.joining(","))));
+  }
+
+  private static ComposeTarget create(Target clients, Settings merged, HostAccess host) {
     if (clients.messageProgram().isPresent() || TargetAbilities.of(clients).has(RoleTarget.class)) {
       throw new IllegalArgumentException(
           "target " + clients.name() + " has no client for the services of a Compose file");
     }
     Map<String, Object> ofClients = ComposeSettings.ofClients(merged);
-    Settings own = ComposeSettings.own(merged);
+    Settings own =
+        ComposeSettings.own(
+            host.setup().isPresent()
+                ? merged.with(ComposeSettings.SETUP, HostAccess.ON_HOST)
+                : merged);
     return new ComposeTarget(
         ofClients.isEmpty() ? clients : clients.with(ofClients),
         ComposeSettings.given(own, ComposeSettings.TESTS)
@@ -137,25 +206,25 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
                     own.with(
                         ComposeSettings.FILES,
                         SuiteChoice.filesFor(
-                            tests,
-                            own.get(ComposeSettings.FILES),
-                            Stack.of(SimulatedStack.read(clients, own).tree()))))
-            .orElse(own));
+                            tests, own.get(ComposeSettings.FILES), stackOf(clients, own))))
+            .orElse(own),
+        host);
   }
 
   @Override
   public Settings settings() {
-    return ComposeSettings.merged(simulated.recorded(), clients.settings());
+    return ComposeSettings.merged(
+        simulated.map(SimulatedStack::recorded).orElse(given), clients.settings());
   }
 
   @Override
   public Target with(Settings chosen) {
-    return create(clients, chosen);
+    return create(clients, chosen, host);
   }
 
   /** Returns it with the same clients, as a simulation has loaded them again. */
   public ComposeTarget withClients(Target loaded) {
-    return new ComposeTarget(loaded, given);
+    return new ComposeTarget(loaded, given, host);
   }
 
   @Override
@@ -164,7 +233,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   }
 
   public SimulatedStack simulation() {
-    return simulated;
+    return simulated.orElseThrow(
+        () ->
+            new IllegalArgumentException(
+                "it was recorded on Docker: give it to replay or recheck with --on docker"));
   }
 
   public Stack stack() {
@@ -178,7 +250,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   /** Says how any target differs from what its scenario or run has recorded. */
   public static List<String> differences(Target target) {
-    return of(target).map(compose -> compose.simulated.differences()).orElse(List.of());
+    return of(target)
+        .flatMap(compose -> compose.simulated)
+        .map(SimulatedStack::differences)
+        .orElse(List.of());
   }
 
   public ComposeLayout layout() {
@@ -189,7 +264,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   public List<String> notes() {
     List<String> notes = new ArrayList<>(List.of(layout.inWords()));
     suite.map(TestSuite::note).ifPresent(notes::add);
-    notes.addAll(simulated.notes());
+    simulated.map(SimulatedStack::notes).ifPresent(notes::addAll);
     return notes;
   }
 
@@ -197,8 +272,14 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   public static Environment environmentFor(Target target, Environment environment) {
     return of(target)
         .filter(any -> environment instanceof DockerEnvironment && environment.settings().isEmpty())
-        .map(compose -> environment.with(compose.options(compose.layout.nodes().keySet())))
+        .map(compose -> environment.with(compose.dockerOptions()))
         .orElse(environment);
+  }
+
+  private Map<String, Object> dockerOptions() {
+    Map<String, Object> options = new TreeMap<>(options(layout.nodes().keySet()));
+    host.shared().ifPresent(names -> options.put(DockerEnvironment.SHARE, names));
+    return options;
   }
 
   /** Returns the {@link #OPTIONS} that make just these containers the nodes. */
@@ -217,8 +298,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     Replica replica = layout.all().get(view.node());
     ObjectNode keys = replica.service().keys().deepCopy();
     suite.ifPresent(tests -> tests.makeIdle(replica.service().name(), keys));
-    return simulated.container(
-        new Replica(new ComposeService(replica.service().name(), keys), replica.number()), volumes);
+    return simulation()
+        .container(
+            new Replica(new ComposeService(replica.service().name(), keys), replica.number()),
+            volumes);
   }
 
   @Override
@@ -275,14 +358,15 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     return suite;
   }
 
-  /** Returns the command with which the user can run the ordinary tests. */
-  public String suiteOnDocker() {
-    return suiteChoice().onDocker(given.get(ComposeSettings.TESTS), suite.orElseThrow());
-  }
-
   SuiteChoice suiteChoice() {
     return new SuiteChoice(
-        ComposeFile.parse(files()), stack, service -> simulated.image(service).config());
+        ComposeFile.parse(files()),
+        stack,
+        service ->
+            simulated.isPresent()
+                ? simulation().image(service).config()
+                : DockerStack.of(files()).image(service),
+        host);
   }
 
   @Override
@@ -350,12 +434,15 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
    */
   @Override
   public Duration startLimit() {
+    if (simulated.isEmpty()) {
+      return JOB_LIMIT; // Compose itself waits for health checks.
+    }
     List<String> awaited = stack.awaited(ComposeService.Condition.SERVICE_HEALTHY);
     return stack.services().stream()
         .filter(service -> awaited.contains(service.name()))
         .flatMap(
             service ->
-                service.health().appliedTo(simulated.image(service.name()).config()).stream())
+                service.health().appliedTo(simulation().image(service.name()).config()).stream())
         .map(ImageConfig.HealthCheck::interval)
         .reduce(
             clients
@@ -383,7 +470,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
         ? Optional.empty()
         : upgraded()
             .flatMap(ComposeTarget::of)
-            .flatMap(next -> simulated.losingData(next.simulated))
+            .flatMap(next -> simulation().losingData(next.simulation()))
             .map(
                 "an upgrade replaces the containers, so service %s would lose its data: give it a volume"
                     ::formatted);

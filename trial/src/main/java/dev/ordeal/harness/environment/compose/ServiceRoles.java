@@ -32,6 +32,9 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
    */
   public static Target decide(
       ComposeTarget target, Optional<String> date, Function<Target, List<ServiceState>> survey) {
+    if (ComposeTarget.hostOf(target).isPresent()) {
+      return byNames(target);
+    }
     if (TestCommandsTarget.isIn(target)
         && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()
         && target.suite().isEmpty()
@@ -48,6 +51,32 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
     return new ServiceRoles(
             target, SURVEYED.computeIfAbsent(system, any -> survey.apply(provisional(target))))
         .decided();
+  }
+
+  /** On Docker a start is too costly for this. A job with another name shows when it ends. */
+  private static Target byNames(ComposeTarget target) {
+    if (target.suite().isEmpty()) {
+      return byNames(
+          (ComposeTarget) target.with(Map.of(ComposeTarget.TESTS, target.suiteChoice().guess())));
+    }
+    if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isPresent()) {
+      return target;
+    }
+    List<String> tests =
+        Stream.concat(target.stack().tests().stream(), target.suite().get().ownService().stream())
+            .toList();
+    String nodes =
+        names(
+            target.layout().nodes().values().stream()
+                .map(Replica::service)
+                .filter(service -> !tests.contains(service.name())));
+    if (target.stack().likelyJobs().containsAll(List.of(nodes.split(",", -1))) || nodes.isEmpty()) {
+      throw new IllegalArgumentException(
+          target.files()
+              + " has only tests and jobs: name the services that get faults with --services");
+    }
+    return ((ComposeTarget) target.with(Map.of(ComposeSettings.NODES.name(), nodes)))
+        .withJobs(target.stack().likelyJobs());
   }
 
   private static boolean areOpen(ComposeTarget target) {

@@ -80,13 +80,15 @@ public final class SimulatedStack {
                       ComposeFile.parse(files).without(e.services()).toString())
                   + target;
       throw new IllegalArgumentException(
-          "%s cannot be simulated: %s%s; this runs it on Docker: %s%s"
+          "%s cannot be simulated: %s%s; this runs it on Docker: %s"
               .formatted(
                   files,
                   e.getMessage(),
                   rest,
-                  Shell.ordeal("test", "--on", "docker", "--compose", files),
-                  target),
+                  target.isEmpty()
+                      ? Shell.ordeal("explore", "--on", "docker", "--compose", files)
+                          + " (for test commands: test in place of explore)"
+                      : Shell.ordeal("test", "--on", "docker", "--compose", files) + target),
           e);
     }
   }

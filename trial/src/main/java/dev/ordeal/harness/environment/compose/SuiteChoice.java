@@ -3,11 +3,10 @@ package dev.ordeal.harness.environment.compose;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.report.secret.Secrets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,7 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the tests in a Compose file, and reads the setting {@code tests}. */
-record SuiteChoice(ComposeFile file, Stack stack, Function<String, ImageConfig> images) {
+record SuiteChoice(
+    ComposeFile file, Stack stack, Function<String, ImageConfig> images, HostAccess host) {
   static final String HEALTH_CHECKS = "health-checks";
 
   /**
@@ -45,7 +45,9 @@ record SuiteChoice(ComposeFile file, Stack stack, Function<String, ImageConfig> 
   /** Returns the files, with the service of the setting turned on if its profile is off. */
   static String filesFor(String value, String files, Stack stack) {
     String name = value.split(":", 2)[0].strip();
-    return value.equals(HEALTH_CHECKS) || stack.names().contains(name)
+    return value.equals(HEALTH_CHECKS)
+            || value.equals(HostAccess.ON_HOST)
+            || stack.names().contains(name)
         ? files
         : ComposeFile.parse(files).with(name).toString();
   }
@@ -67,21 +69,28 @@ record SuiteChoice(ComposeFile file, Stack stack, Function<String, ImageConfig> 
    * @param jobs the services that end before a trial begins
    */
   TestSuite read(String value, List<String> jobs) {
+    if (value.equals(HostAccess.ON_HOST)) {
+      return new TestSuite(
+          List.of(new TestSuite.OnHost(host.tests())),
+          Optional.empty(),
+          false,
+          "your command on this machine judges recovery. The file's ports are published on loopback only");
+    }
     if (value.equals(HEALTH_CHECKS)) {
-      List<TestSuite.Check> checks =
+      List<TestSuite.InService> checks =
           healthChecks(stack.services().stream().filter(each -> !jobs.contains(each.name())));
       if (checks.isEmpty()) {
         throw new IllegalArgumentException(
             "tests: no running service has a health check or a published port; give SERVICE or 'SERVICE: COMMAND'");
       }
       return new TestSuite(
-          checks,
+          List.copyOf(checks),
           Optional.empty(),
           true,
-          "only the health checks and published ports of %s judge recovery. That shows little, since a service can be healthy and fail every request: name your tests with --set tests=SERVICE or --set 'tests=SERVICE: COMMAND'"
+          "only the health checks and published ports of %s judge recovery. That shows little, since a service can be healthy and fail every request: name your tests with --set tests=SERVICE or --set 'tests=SERVICE: COMMAND', or end the command with '-- COMMAND' to run them on this machine against Docker"
               .formatted(
                   checks.stream()
-                      .map(TestSuite.Check::service)
+                      .map(TestSuite.InService::service)
                       .distinct()
                       .collect(Collectors.joining(", "))));
     }
@@ -106,29 +115,20 @@ record SuiteChoice(ComposeFile file, Stack stack, Function<String, ImageConfig> 
             .formatted(parts.length == 2 ? "your command in" : "the command of", name));
   }
 
-  String onDocker(String value, TestSuite suite) {
-    String compose =
-        file.files().stream()
-            .map(file -> " -f " + Shell.quoted(file.toString()))
-            .collect(Collectors.joining("", "docker compose", ""));
-    if (suite.isOfHealth() || !(suite.checks().get(0) instanceof TestSuite.Command first)) {
-      return compose + " up --wait";
+  /** Reads the setting {@code setup}. */
+  TestSuite.Check setup(String value) {
+    if (!HostAccess.isInService(value)) {
+      return new TestSuite.OnHost(
+          host.setup().map(line -> List.of("sh", "-c", line)).orElse(List.of()));
     }
-    String command =
-        value.equals(first.service())
-            ? value
-            : first.service()
-                + " "
-                + first.words().stream().map(Shell::quoted).collect(Collectors.joining(" "));
-    return Secrets.masked(
-        suite.ownService().isPresent()
-            ? compose + " run --rm " + command
-            : compose + " up --wait && " + compose + " exec " + command);
+    String[] parts = value.split(":", 2);
+    return new TestSuite.Command(
+        stack.service(parts[0].strip(), "setup").name(), List.of("sh", "-c", parts[1].strip()));
   }
 
-  private List<TestSuite.Check> healthChecks(Stream<ComposeService> services) {
+  private List<TestSuite.InService> healthChecks(Stream<ComposeService> services) {
     return services
-        .<TestSuite.Check>flatMap(
+        .<TestSuite.InService>flatMap(
             service ->
                 Stream.concat(
                     Stream.of(service.publishedPorts())

@@ -30,6 +30,7 @@ final class BorrowedContainers {
   private Optional<BorrowedLinks> links = Optional.empty();
   private Optional<ClientRelays> clients = Optional.empty();
   private volatile Optional<String> moved = Optional.empty();
+  private volatile boolean mayMove;
   private boolean isClosed;
 
   /**
@@ -83,14 +84,24 @@ final class BorrowedContainers {
   }
 
   synchronized List<String> notes() {
-    return Stream.concat(notes.stream(), links.flatMap(BorrowedLinks::note).stream()).toList();
+    return Stream.concat(notes.stream(), links.flatMap(BorrowedLinks::note).stream())
+        .distinct()
+        .toList();
   }
 
   /** Prepares the links for network faults. */
   synchronized BorrowedLinks link(
       BorrowedLinks.Probing probing, Optional<ClientRelays> relays, List<String> uncut) {
     clients = relays;
-    links = Optional.of(new BorrowedLinks(loans, probing, helpers, workers, relays, uncut));
+    links =
+        Optional.of(
+            new BorrowedLinks(
+                loans.stream().filter(loan -> !loan.addresses().isEmpty()).toList(),
+                probing,
+                helpers,
+                workers,
+                relays,
+                uncut));
     return links.get();
   }
 
@@ -129,9 +140,22 @@ final class BorrowedContainers {
     return String.join(", ", loan(node).addresses().values());
   }
 
-  /** Runs a command in a node's network, and returns its output. A stopped node has no network. */
+  /**
+   * Runs a command in a node's network, and returns its output. A node without addresses may be in
+   * this machine's network, which no fault may touch.
+   */
   List<String> inNetwork(String node, String... command) {
-    return loan(node).started().isEmpty() ? List.of() : loan(node).inNetwork(helpers, command);
+    return loan(node).addresses().isEmpty()
+        ? List.of()
+        : loan(node).inNetworkIfRunning(helpers, command);
+  }
+
+  /**
+   * Lets containers keep the addresses that their restart policy gives them, since no client of
+   * Ordeal needs the old ones.
+   */
+  void allowMoves() {
+    mayMove = true;
   }
 
   private Loan loan(String node) {
@@ -141,6 +165,11 @@ final class BorrowedContainers {
   private boolean hasMoved(Loan loan) {
     Map<String, String> now = Loan.addresses(loan.inspect());
     if (now.isEmpty() || now.equals(loan.addresses())) {
+      return false;
+    }
+    if (mayMove) {
+      note("Docker gave %s another address when it started again".formatted(loan.node()));
+      loan.addresses().putAll(now);
       return false;
     }
     moved =

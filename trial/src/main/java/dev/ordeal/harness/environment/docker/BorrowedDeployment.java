@@ -36,7 +36,7 @@ final class BorrowedDeployment implements Deployment, Containers {
   private final Map<String, NodeContainer> processes;
   private final BorrowedContainers borrowed;
   private final List<CommandContainer> containers;
-  private final Runnable afterClose;
+  private final Optional<CommandContainers> commands;
   private final RealCluster cluster;
   private final ExitWatcher exits;
   private final RealTimeLoop loop = new RealTimeLoop();
@@ -56,10 +56,10 @@ final class BorrowedDeployment implements Deployment, Containers {
       Map<String, NodeContainer> processes,
       BorrowedContainers borrowed,
       List<CommandContainer> containers,
-      Runnable afterClose,
+      Optional<CommandContainers> commands,
       RealCluster cluster) {
     this.containers = containers;
-    this.afterClose = afterClose;
+    this.commands = commands;
     this.target = target;
     this.views = views;
     this.processes = processes;
@@ -108,6 +108,11 @@ final class BorrowedDeployment implements Deployment, Containers {
     return containers.stream()
         .map(each -> each.status(each.node().map(exits::crashes).orElse(List.of())))
         .toList();
+  }
+
+  @Override
+  public Containers.Execution runOnHost(List<String> command) {
+    return commands.flatMap(CommandContainers::host).orElseThrow().run(command);
   }
 
   @Override
@@ -188,7 +193,9 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   @Override
   public Optional<String> failure() {
-    return borrowed.moved();
+    return borrowed
+        .moved()
+        .or(() -> commands.flatMap(CommandContainers::host).flatMap(HostCommands::failure));
   }
 
   @Override
@@ -209,9 +216,10 @@ final class BorrowedDeployment implements Deployment, Containers {
     exits.close();
     cluster.close();
     try {
+      commands.flatMap(CommandContainers::host).ifPresent(HostCommands::kill);
       borrowed.close();
     } finally {
-      afterClose.run();
+      commands.ifPresent(CommandContainers::close);
     }
   }
 }

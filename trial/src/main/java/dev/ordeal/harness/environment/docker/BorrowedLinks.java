@@ -33,12 +33,8 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
   private static final Effect DOWN =
       new Effect(Status.UNOBSERVED, "is down; its links are probed when it starts");
 
-  /**
-   * Where probes travel.
-   *
-   * @param network the name of a network that has all nodes
-   */
-  record Probing(String trial, String network, int port) {}
+  /** The name and the port of probes. */
+  record Probing(String trial, int port) {}
 
   private final List<Loan> loans;
   private final Probing probing;
@@ -76,7 +72,7 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
     this.loans = loans;
     this.probing = probing;
     this.helpers = helpers;
-    ProbeSender probes = new ProbeSender(probing.trial, present, workers);
+    ProbeSender probes = new ProbeSender(probing.trial, present, workers, this::route);
     rules = new PacketRules(all, workers);
     cuts = new CutLinks(present.keySet(), rules, probes, workers, clients);
     impaired = new ImpairedLinks(present.keySet(), rules, probes, MachineClocks.SAME, workers);
@@ -84,6 +80,21 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
     Parallel.each(workers, loans, this::attach)
         .forEach((loan, network) -> all.put(loan.node(), network));
     present.putAll(all);
+  }
+
+  private Optional<String> route(String from, String to) {
+    return addresses(to).entrySet().stream()
+        .filter(each -> addresses(from).containsKey(each.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  private Map<String, String> addresses(String node) {
+    return loans.stream()
+        .filter(loan -> loan.node().equals(node))
+        .findFirst()
+        .orElseThrow()
+        .addresses();
   }
 
   synchronized NodeNetwork any() {
@@ -95,8 +106,7 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
     String helper =
         helpers.inside(loan.container(), loan.node(), List.of(NodeNetwork.PROGRAM, "hold", port));
     List<String> addresses = new ArrayList<>(loan.addresses().values());
-    addresses.remove(loan.addresses().get(probing.network));
-    addresses.add(0, loan.addresses().get(probing.network));
+
     NodeNetwork network =
         new NodeNetwork(
             new Exec(loan.client()), loan.node(), helper, addresses, probing.port, Map.of());

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +51,10 @@ record Borrower(
     Optional<CommandContainers> commands) {
   private static final int CONNECT_MILLIS = 500;
   private static final int RETRY_MILLIS = 20;
+
+  /** A helper needs this long to join the network of a container. */
+  private static final Duration STABLE = Duration.ofSeconds(5);
+
   private static final List<Capability> OF_LINKS =
       List.of(
           Capability.PARTITION, Capability.PARTITION_CLIENTS, Capability.DELAY, Capability.LOSS);
@@ -73,6 +78,9 @@ record Borrower(
               .formatted(plan.nodes().size(), containers.size()));
     }
     Optional<Capability> ofLinks = OF_LINKS.stream().filter(plan.faults()::contains).findFirst();
+    if (isJudgedByTests()) {
+      awaitEndOfRestarts(containers, ofLinks.isPresent() ? STABLE : Duration.ZERO);
+    }
     List<Loan> loans = new ArrayList<>();
     for (ContainerState container : containers) {
       String node = plan.nodes().get(loans.size());
@@ -80,27 +88,67 @@ record Borrower(
     }
     Set<String> shared = new TreeSet<>(loans.get(0).addresses().keySet());
     loans.forEach(loan -> shared.retainAll(loan.addresses().keySet()));
-    if (ofLinks.isPresent() && shared.isEmpty()) {
+    if (ofLinks.isPresent()
+        && shared.isEmpty()
+        && (!isJudgedByTests()
+            || plan.faults().contains(Capability.DELAY)
+            || plan.faults().contains(Capability.LOSS))) {
       throw refusal(ofLinks.get(), "a network that all containers are in");
     }
     NodePorts ports = new NodePorts(target, loans);
     Map<String, String> hosts = new LinkedHashMap<>();
     for (Loan loan : loans) {
       Duration limit = own.isPresent() ? target.startLimit() : Duration.ofSeconds(5);
-      hosts.put(loan.node(), host(loan, ports.of(loan.node()), limit, hosts.isEmpty()));
+      if (!isJudgedByTests()) {
+        hosts.put(loan.node(), host(loan, ports.of(loan.node()), limit, hosts.isEmpty()));
+      }
     }
     Labels labels = new Labels(plan.cluster(), HarnessId.own());
     BorrowedContainers borrowed =
         new BorrowedContainers(
             engine, labels, new HelperContainers(engine, labels, progress), loans, own);
     try {
+      if (isJudgedByTests()) {
+        borrowed.allowMoves();
+      }
       borrowed.take();
       notes.forEach(borrowed::note);
       warnOfTmpfs(borrowed);
-      return deploy(borrowed, hosts, ports, ofLinks.map(fault -> shared.iterator().next()));
+      return deploy(borrowed, hosts, ports, ofLinks.isPresent());
     } catch (EnvironmentException | RuntimeException e) {
       throw DockerCleanup.afterFailedLaunch(e, borrowed::close);
     }
+  }
+
+  /**
+   * Ordinary tests need no address of any container, and themselves report a service that is down.
+   */
+  private boolean isJudgedByTests() {
+    return commands.flatMap(CommandContainers::suite).isPresent();
+  }
+
+  /** Many services wait for another one by crashing until it is there. */
+  private void awaitEndOfRestarts(List<ContainerState> containers, Duration stable)
+      throws EnvironmentException {
+    Instant deadline = Instant.now().plus(target.startLimit());
+    for (ContainerState container : containers) {
+      for (InspectContainerResponse now = container.getCurrentContainerInfo();
+          isRestarting(now.getState(), stable);
+          now = container.getCurrentContainerInfo()) {
+        String service = now.getConfig().getLabels().get(ComposeProject.SERVICE);
+        if (Instant.now().isAfter(deadline)) {
+          throw new EnvironmentException("service " + service + " keeps restarting");
+        }
+        progress.at("waiting for a service to keep running", service);
+        ProbeSender.await(CONNECT_MILLIS);
+      }
+    }
+  }
+
+  private static boolean isRestarting(
+      InspectContainerResponse.ContainerState state, Duration stable) {
+    return Boolean.TRUE.equals(state.getRestarting())
+        || Instant.parse(state.getStartedAt()).plus(stable).isAfter(Instant.now());
   }
 
   private void warnOfTmpfs(BorrowedContainers borrowed) {
@@ -127,8 +175,10 @@ record Borrower(
     ComposeSecrets.learnMounted(found);
     Loan loan =
         new Loan(engine.client(), node, found.getId(), Loan.addresses(found), ofLinks.isPresent());
-    requireRunning(loan);
-    if (loan.addresses().isEmpty()) {
+    if (!isJudgedByTests()) {
+      requireRunning(loan);
+    }
+    if (loan.addresses().isEmpty() && !isJudgedByTests()) {
       throw EnvironmentException.refusal(
           "container %s has no IPv4 address of its own (network mode %s)%s"
               .formatted(loan.name(), found.getHostConfig().getNetworkMode(), hint));
@@ -226,16 +276,8 @@ record Borrower(
     }
   }
 
-  /**
-   * Builds the deployment.
-   *
-   * @param network the network in which probes travel; empty if no fault changes links
-   */
   private Deployment deploy(
-      BorrowedContainers borrowed,
-      Map<String, String> hosts,
-      NodePorts ports,
-      Optional<String> network)
+      BorrowedContainers borrowed, Map<String, String> hosts, NodePorts ports, boolean changesLinks)
       throws EnvironmentException {
     Map<String, ClientView> direct =
         ClusterLauncher.views(
@@ -247,11 +289,10 @@ record Borrower(
     List<CommandContainer> all =
         commands.map(each -> each.find(borrowed.loans())).orElse(List.of());
     Optional<RealLinks> links = Optional.empty();
-    if (network.isPresent()) {
+    if (changesLinks) {
       BorrowedLinks between =
           borrowed.link(
-              new BorrowedLinks.Probing(
-                  plan.cluster(), network.get(), ContainerFactory.probePort(target)),
+              new BorrowedLinks.Probing(plan.cluster(), ContainerFactory.probePort(target)),
               clients,
               withTestCommands(all));
       KernelCheck.require(plan.faults(), engine, between.any());
@@ -273,6 +314,7 @@ record Borrower(
               () -> borrowed.start(loan),
               () -> false,
               loan.stopSignal());
+      process.setStopGrace(loan.stopGrace());
       processes.put(loan.node(), process);
       nodes.add(new NodeParts(process, view));
     }
@@ -282,7 +324,7 @@ record Borrower(
         processes,
         borrowed,
         all,
-        () -> commands.ifPresent(CommandContainers::close),
+        commands,
         new RealCluster(
             target,
             nodes,

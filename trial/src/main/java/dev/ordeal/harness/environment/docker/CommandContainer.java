@@ -4,13 +4,13 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -60,8 +60,10 @@ record CommandContainer(
 
   @Override
   public boolean listens(int port) {
-    return Loan.addresses(client.inspectContainerCmd(id).exec()).values().stream()
-        .anyMatch(host -> Borrower.accepts(new HostPort(host, port), Duration.ZERO));
+    // From inside, since the host may have no route to containers.
+    return new Loan(client, service, id, Map.of(), false)
+        .inNetworkIfRunning(helpers, "ss", "-Hltn", "sport = :" + port).stream()
+            .anyMatch(line -> !line.matches(".*( 127\\.|:127\\.|\\[::1]).*"));
   }
 
   @Override
@@ -89,11 +91,17 @@ record CommandContainer(
             : Boolean.TRUE.equals(state.getRunning())
                 ? Containers.Life.RUNNING
                 : Containers.Life.STOPPED;
+    // It may have ended before its events were watched.
+    List<String> known =
+        crashes.isEmpty() && life != Containers.Life.RUNNING && state.getExitCodeLong() != 0
+            ? List.of(
+                "exit code " + state.getExitCodeLong() + ": " + new NodeLogs(client).lastLines(id))
+            : crashes;
     long upNanos =
         life == Containers.Life.RUNNING
             ? Duration.between(Instant.parse(state.getStartedAt()), Instant.now()).toNanos()
             : 0;
     return new Containers.Status(
-        service, life, Math.max(0, upNanos), state.getExitCodeLong().intValue(), crashes);
+        service, life, Math.max(0, upNanos), state.getExitCodeLong().intValue(), known);
   }
 }

@@ -3,7 +3,11 @@ package dev.ordeal.harness.environment.docker;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.local.HostProcess;
 import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.harness.stack.PortMapping;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.IdleProgram;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.simulator.Architecture;
@@ -24,6 +28,7 @@ final class CommandContainers implements AutoCloseable {
   private final HelperContainers helpers;
   private final SdkFolders folders;
   private final Optional<TestSuite> suite;
+  private Optional<HostCommands> host = Optional.empty();
   private final ExecutorService workers = DockerEnvironment.workers();
 
   CommandContainers(OwnProject project, HelperContainers helpers, Optional<TestSuite> suite)
@@ -32,6 +37,7 @@ final class CommandContainers implements AutoCloseable {
     this.project = project;
     this.helpers = helpers;
     try {
+      HostProcess.removeLeftovers();
       this.folders = new SdkFolders();
     } catch (IOException e) {
       throw noFolder(e);
@@ -39,8 +45,7 @@ final class CommandContainers implements AutoCloseable {
   }
 
   private static EnvironmentException noFolder(IOException e) {
-    return new EnvironmentException(
-        "cannot create the files that the containers of tests mount: " + e, e);
+    return new EnvironmentException("cannot create the files that the tests need: " + e, e);
   }
 
   /**
@@ -66,6 +71,40 @@ final class CommandContainers implements AutoCloseable {
       }
       Containers.sdkVariables(Containers.SDK_FOLDER)
           .forEach(service.withObjectProperty("environment")::put);
+    }
+  }
+
+  Optional<TestSuite> suite() {
+    return suite;
+  }
+
+  Optional<HostCommands> host() {
+    return host;
+  }
+
+  /**
+   * Gives the services their ports and container names again, for commands on this machine.
+   *
+   * @param written the stack before it was set apart from the user's
+   */
+  void openToHost(ComposeFile file, ComposeConfig config, Stack written, EngineEndpoint engine)
+      throws EnvironmentException {
+    UsersCopy users = new UsersCopy(project.client());
+    for (ComposeService service : written.services()) {
+      ObjectNode keys = config.services().get(service.name());
+      service.ports().stream()
+          .map(PortMapping::onLoopback)
+          .distinct()
+          .forEach(keys.putArray("ports")::add);
+      service
+          .text("container_name")
+          .filter(name -> !users.hasName(name))
+          .ifPresent(name -> keys.put("container_name", name));
+    }
+    try {
+      host = Optional.of(new HostCommands(file, config, project.name(), engine));
+    } catch (IOException e) {
+      throw noFolder(e);
     }
   }
 
@@ -111,5 +150,6 @@ final class CommandContainers implements AutoCloseable {
   public void close() {
     workers.shutdownNow();
     folders.close();
+    host.ifPresent(HostCommands::close);
   }
 }

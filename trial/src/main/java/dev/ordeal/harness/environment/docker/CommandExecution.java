@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 
 /** One run of a test command in a container. */
 final class CommandExecution implements Containers.Execution {
-  private static final int OUTPUT_CHARS = 65_536;
+
   private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
 
   /** The engine reports the end of a container later than that of the commands in it. */
@@ -132,6 +132,13 @@ final class CommandExecution implements Containers.Execution {
     return exit;
   }
 
+  @Override
+  public String outputSoFar() {
+    synchronized (output) {
+      return output.toString();
+    }
+  }
+
   /** The engine cannot kill a command, so a helper that sees the container's processes does. */
   @Override
   public void kill() {
@@ -153,8 +160,12 @@ final class CommandExecution implements Containers.Execution {
   private final class Tail extends ResultCallback.Adapter<Frame> {
     @Override
     public void onNext(Frame frame) {
-      output.append(new String(frame.getPayload(), StandardCharsets.UTF_8));
-      output.delete(0, Math.max(0, output.length() - OUTPUT_CHARS));
+      synchronized (output) {
+        output.append(new String(frame.getPayload(), StandardCharsets.UTF_8));
+        if (output.length() > 2 * Containers.OUTPUT_CHARS) {
+          output.delete(0, output.length() - Containers.OUTPUT_CHARS);
+        }
+      }
     }
   }
 }

@@ -282,6 +282,22 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
     }
   }
 
+  void pull(EngineEndpoint engine, String project, ComposeConfig config, String service)
+      throws EnvironmentException {
+    Ran ran =
+        run(
+            folder(),
+            readingInput(project),
+            List.of("pull", service),
+            engine.variables(),
+            config.root().toString(),
+            line -> {});
+    if (ran.code != 0) {
+      throw new EnvironmentException(
+          "Compose cannot pull the image of service %s: %s".formatted(service, ran.complaint()));
+    }
+  }
+
   /** Builds the images of some services of a configuration. */
   void build(
       EngineEndpoint engine,

@@ -172,8 +172,7 @@ final class ComposeServices {
               .find(ServicesTarget.class)
               .map(ServicesTarget::jobs)
               .orElse(List.of())) {
-        progress.at("waiting for a job to end", job);
-        own.awaitEnd(job, target.startLimit());
+        own.awaitEnd(job, target.startLimit(), progress);
       }
       return new Borrower(engine, target, plan, progress, hint, commands)
           .borrow(
@@ -182,12 +181,13 @@ final class ComposeServices {
               notes);
     } catch (EnvironmentException | RuntimeException e) {
       own.logOutput();
+      String failures = commands.isPresent() ? own.failures() : "";
       EnvironmentException why = DockerCleanup.afterFailedLaunch(e, own::remove);
       commands.ifPresent(CommandContainers::close);
       throw why.ofTrial().kind() == TrialException.Kind.REFUSED
           ? why
           : new EnvironmentException(
-              why.getMessage() + "; harness.log has the containers' output", why);
+              why.getMessage() + failures + "; harness.log has the containers' output", why);
     }
   }
 
@@ -216,18 +216,35 @@ final class ComposeServices {
       LaunchProgress progress)
       throws EnvironmentException {
     ComposeConfig config = compose.resolved(own.name(), active);
+    Stack written = Stack.of(config.root().deepCopy());
+    Optional<TestSuite> suite = commands.flatMap(CommandContainers::suite);
+    boolean usesHost = suite.filter(TestSuite::usesHost).isPresent();
+    if (usesHost) {
+      new UsersCopy(own.client()).refuseIfRunning(written, compose.folder());
+    }
     Sharing sharing = new Sharing(shared);
     List<Subnet> ofMachine = Subnet.ofMachine();
     List<Subnet> taken =
         Stream.concat(Subnet.ofEngine(own.client()).stream(), ofMachine.stream()).toList();
     new ServiceIsolation(config, own.name(), sharing)
-        .apply(services, ofMachine.stream().map(Subnet::address).toList());
+        .apply(
+            name -> suite.isEmpty() && (services.isEmpty() || services.contains(name)),
+            ofMachine.stream().map(Subnet::address).toList());
     new NetworkIsolation(config, own.name(), sharing, taken).apply();
     MountIsolation mounts = new MountIsolation(config, own.name(), sharing);
     sharing.check();
     sharing.checkNames();
     DataCopies copies = new DataCopies(own, helpers, sharing, progress);
     mounts.copy(copies, compose.folder());
+    if (usesHost) {
+      commands.get().openToHost(compose, config, written, engine);
+    }
+    // Other tests would run once beside those that judge.
+    suite.ifPresent(
+        tests ->
+            written.tests().stream()
+                .filter(name -> !tests.runsIn(name) && !services.contains(name))
+                .forEach(config.root().withObjectProperty("services")::remove));
     if (commands.isPresent()) {
       commands.get().prepare(config);
     }

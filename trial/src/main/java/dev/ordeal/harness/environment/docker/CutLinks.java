@@ -98,7 +98,7 @@ final class CutLinks implements RealLinks.Cuts {
     int confirmed = 0;
     int links = 0;
     for (String sender : nodes) {
-      if (sender.equals(node)) {
+      if (!probes.areLinked(sender, node)) {
         continue;
       }
       links++;

@@ -212,6 +212,29 @@ record Loan(
     }
   }
 
+  /**
+   * The same, but a container that is stopped or just ending has no network, and gives no output.
+   */
+  List<String> inNetworkIfRunning(HelperContainers helpers, String... command) {
+    Optional<String> before = started();
+    try {
+      return before.isEmpty() ? List.of() : inNetwork(helpers, command);
+    } catch (RuntimeException e) {
+      if (started().equals(before)) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+
+  /** Returns how long {@code docker stop} would wait before it kills. */
+  Duration stopGrace() {
+    return inspect().getRawValues().get("Config") instanceof Map<?, ?> config
+            && config.get("StopTimeout") instanceof Number seconds
+        ? Duration.ofSeconds(seconds.longValue())
+        : NodeContainer.END_LIMIT;
+  }
+
   /** Returns an IPv4 address as a number, without the length of its prefix. */
   private static long number(String address) {
     long number = 0;

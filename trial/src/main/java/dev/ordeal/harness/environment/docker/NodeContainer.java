@@ -12,6 +12,7 @@ import dev.ordeal.harness.target.ProgramScript;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +29,11 @@ import java.util.function.Predicate;
  * of the process. An action that has no effect, such as killing a dead process, is no error.
  */
 final class NodeContainer implements RealNode {
-  private static final Duration END_LIMIT = Duration.ofSeconds(10);
+  static final Duration END_LIMIT = Duration.ofSeconds(10);
+
+  /** The nemesis gives up on an action after a minute. */
+  private static final Duration LONGEST_GRACE = Duration.ofSeconds(50);
+
   private static final Duration START_LIMIT = Duration.ofSeconds(20);
   private static final Duration RESUME_LIMIT = Duration.ofSeconds(3);
   private static final Duration SILENCE = Duration.ofMillis(300);
@@ -45,6 +50,7 @@ final class NodeContainer implements RealNode {
   private final String stopSignal;
   private final AtomicInteger expectedExits = new AtomicInteger();
   private volatile boolean tearingDown;
+  private Duration grace = END_LIMIT;
 
   /**
    * Wraps a created container; a started process must answer on the client port, if it has one.
@@ -103,6 +109,10 @@ final class NodeContainer implements RealNode {
     return container;
   }
 
+  void setStopGrace(Duration wanted) {
+    grace = Collections.min(List.of(wanted, LONGEST_GRACE));
+  }
+
   /** Returns where its logs are read. */
   NodeLogs logs() {
     return new NodeLogs(client);
@@ -139,12 +149,12 @@ final class NodeContainer implements RealNode {
 
   @Override
   public Effect kill() {
-    return end("SIGKILL");
+    return end("SIGKILL", END_LIMIT);
   }
 
   @Override
   public Effect shutDown() {
-    Effect ended = end(stopSignal);
+    Effect ended = end(stopSignal, grace);
     if (ended.status() == Status.INSTALLED) {
       return ended;
     }
@@ -153,7 +163,7 @@ final class NodeContainer implements RealNode {
   }
 
   /** Sends a signal that should end the process, and waits until it is gone. */
-  private Effect end(String signal) {
+  private Effect end(String signal, Duration limit) {
     ContainerState before = inspect();
     if (!isTrue(before.getRunning())) {
       return new Effect(Status.INSTALLED, "was already stopped: " + exit(before));
@@ -165,10 +175,10 @@ final class NodeContainer implements RealNode {
       expectedExits.decrementAndGet();
       return new Effect(Status.INSTALLED, "had exited by itself: " + exit(inspect()));
     }
-    ContainerState after = await(seen -> !isTrue(seen.getRunning()), END_LIMIT);
+    ContainerState after = await(seen -> !isTrue(seen.getRunning()), limit);
     return isTrue(after.getRunning())
         ? new Effect(
-            Status.REFUSED, "still running %s s after %s".formatted(END_LIMIT.toSeconds(), signal))
+            Status.REFUSED, "still running %s s after %s".formatted(limit.toSeconds(), signal))
         : new Effect(Status.INSTALLED, signal + ": " + exit(after));
   }
 

@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeFiles;
 import dev.ordeal.harness.environment.real.LastLine;
+import dev.ordeal.report.secret.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -145,5 +147,14 @@ final class NodeLogs {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while reading the log of " + container, e);
     }
+  }
+
+  /** Returns the last few lines in one, without secrets. */
+  String lastLines(String container) {
+    return Secrets.masked(tail(container, 5))
+        .lines()
+        .filter(line -> !line.isBlank())
+        .map(line -> "%.200s".formatted(line.strip()))
+        .collect(Collectors.joining(" | "));
   }
 }

@@ -32,8 +32,7 @@ final class NodeNetwork {
   /**
    * Describes the network once its container runs.
    *
-   * @param addresses one in each network of the node; the first is in the network that carries
-   *     probes
+   * @param addresses one in each network of the node
    * @param published the address on this machine for each published port
    */
   NodeNetwork(

@@ -1,12 +1,14 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Image;
 import com.github.dockerjava.api.model.Network;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.Leftover;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +54,10 @@ record OwnProject(DockerClient client, String name) implements Leftover {
         .filter(OwnProject::isDead)
         .map(name -> new OwnProject(client, name))
         .toList();
+  }
+
+  static boolean isName(String project) {
+    return NAME.matcher(project).matches();
   }
 
   private static boolean isDead(String project) {
@@ -101,14 +107,16 @@ record OwnProject(DockerClient client, String name) implements Leftover {
   }
 
   /** Waits until the containers of a service have exited for good. */
-  void awaitEnd(String service, Duration limit) throws EnvironmentException {
+  void awaitEnd(String service, Duration limit, LaunchProgress progress)
+      throws EnvironmentException {
     long deadline = System.nanoTime() + limit.toNanos();
     Map<String, String> labels =
         Map.of(ComposeProject.PROJECT, name, ComposeProject.SERVICE, service);
     while (!client.listContainersCmd().withLabelFilter(labels).exec().isEmpty()) {
+      progress.at("waiting for a job to end", service);
       if (System.nanoTime() > deadline) {
         throw new EnvironmentException(
-            "service %s ends in the simulation, but still runs after %d s"
+            "service %s was taken for a job, but still runs after %d s: if it is a server, name it in --services"
                 .formatted(service, limit.toSeconds()));
       }
       try {
@@ -118,6 +126,32 @@ record OwnProject(DockerClient client, String name) implements Leftover {
         throw new EnvironmentException("interrupted while waiting for service " + service, e);
       }
     }
+  }
+
+  /** Names each service that has failed or is unhealthy, with the end of its log. */
+  String failures() {
+    StringBuilder words = new StringBuilder();
+    try {
+      for (Container each :
+          new DockerCleanup(client).containers(Map.of(ComposeProject.PROJECT, name))) {
+        InspectContainerResponse.ContainerState state =
+            client.inspectContainerCmd(each.getId()).exec().getState();
+        if (state.getExitCodeLong() != 0
+            || (state.getHealth() != null && "unhealthy".equals(state.getHealth().getStatus()))) {
+          words.append(
+              "; service %s %s: %s"
+                  .formatted(
+                      each.getLabels().get(ComposeProject.SERVICE),
+                      state.getExitCodeLong() == 0
+                          ? "is unhealthy"
+                          : "exited with code " + state.getExitCodeLong(),
+                      new NodeLogs(client).lastLines(each.getId())));
+        }
+      }
+    } catch (RuntimeException e) {
+      log.warn("cannot inspect the containers of {}: {}", name, EngineError.of(e));
+    }
+    return words.toString();
   }
 
   /** Writes the end of each container's output to the log, because it is lost with the project. */

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.docker;
 import dev.ordeal.harness.environment.ImpairmentEvidence;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
@@ -19,10 +20,21 @@ final class ProbeSender {
   private final String trial;
   private final Map<String, NodeNetwork> networks;
   private final Executor workers;
+  private final Routes routes;
   private final AtomicInteger rounds = new AtomicInteger();
 
-  /** Creates a sender for these networks, by node. */
+  /** Gives the address under which one node reaches another; empty if they share no network. */
+  interface Routes {
+    Optional<String> address(String from, String to);
+  }
+
+  /** Creates a sender for nodes that are all in one network. */
   ProbeSender(String trial, Map<String, NodeNetwork> networks, Executor workers) {
+    this(trial, networks, workers, (from, to) -> Optional.of(networks.get(to).address()));
+  }
+
+  ProbeSender(String trial, Map<String, NodeNetwork> networks, Executor workers, Routes routes) {
+    this.routes = routes;
     this.trial = trial;
     this.networks = networks;
     this.workers = workers;
@@ -45,7 +57,7 @@ final class ProbeSender {
               List<String> others =
                   networks.values().stream()
                       .filter(other -> !other.node().equals(node) && along.test(node, other.node()))
-                      .map(NodeNetwork::address)
+                      .flatMap(other -> routes.address(node, other.node()).stream())
                       .toList();
               try {
                 return networks.get(node).send(nonce, count, others);
@@ -54,6 +66,10 @@ final class ProbeSender {
               }
             });
     return new Round(nonce, sent);
+  }
+
+  boolean areLinked(String one, String other) {
+    return !one.equals(other) && routes.address(one, other).isPresent();
   }
 
   /** Waits for probes that are still travelling. */
@@ -80,20 +96,22 @@ final class ProbeSender {
 
     /** Returns the number of probes sent over a link. */
     int sent(String sender, String receiver) {
-      return sent.get(sender).getOrDefault(networks.get(receiver).address(), 0);
+      return routes.address(sender, receiver).map(sent.get(sender)::get).orElse(0);
     }
 
     /** Asks a node for the probes that have arrived so far. */
     Arrived arrivedAt(String receiver) {
-      return new Arrived(networks.get(receiver).heard(nonce));
+      return new Arrived(receiver, networks.get(receiver).heard(nonce));
     }
   }
 
   /** The probes that have arrived at a node. */
   final class Arrived {
+    private final String receiver;
     private final NodeNetwork.Heard heard;
 
-    private Arrived(NodeNetwork.Heard heard) {
+    private Arrived(String receiver, NodeNetwork.Heard heard) {
+      this.receiver = receiver;
       this.heard = heard;
     }
 
@@ -111,12 +129,12 @@ final class ProbeSender {
     }
 
     private NodeNetwork.Seen seen(String sender) {
-      return heard.probes().getOrDefault(networks.get(sender).address(), NONE);
+      return routes.address(receiver, sender).map(heard.probes()::get).orElse(NONE);
     }
 
     /** Returns how many of a sender's packets the current rule has dropped; null without a rule. */
     Long dropped(String sender) {
-      return heard.dropped().get(networks.get(sender).address());
+      return routes.address(receiver, sender).map(heard.dropped()::get).orElse(null);
     }
   }
 }

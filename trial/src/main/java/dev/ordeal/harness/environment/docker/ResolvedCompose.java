@@ -3,15 +3,18 @@ package dev.ordeal.harness.environment.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.dockerjava.api.exception.NotFoundException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageCache;
+import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.harness.environment.image.ImageName;
 import dev.ordeal.harness.environment.image.SavedArchives;
 import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Sha256;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -161,6 +164,32 @@ public final class ResolvedCompose {
                   () -> new EnvironmentException("Compose has not built the image " + words)));
     }
     return images;
+  }
+
+  /** Returns what the engine says of the image of a service, after building or pulling it. */
+  public ImageConfig imageConfig(String service, LaunchProgress progress)
+      throws EnvironmentException {
+    DockerLibrary.require();
+    Engine engine = DockerEngine.find();
+    ObjectNode keys = config.services().get(service);
+    Optional<ObjectNode> built = builder(keys).map(ResolvedCompose::underOwnTag);
+    String image = built.orElse(keys).path("image").asText();
+    if (built.isPresent()) {
+      build(Map.of(service, built.get()), engine, progress);
+    }
+    try {
+      return inspect(engine, image);
+    } catch (NotFoundException missing) {
+      progress.at("pulling the image of service " + service, image);
+      file.pull(engine.endpoint().orElseThrow(), PROJECT, config, service);
+      return inspect(engine, image);
+    }
+  }
+
+  private static ImageConfig inspect(Engine engine, String image) {
+    return ImageConfig.of(
+        Json.JSON.valueToTree(
+            engine.client().inspectImageCmd(image).exec().getRawValues().get("Config")));
   }
 
   private static CachedImage named(ObjectNode service, ImageFinder finder)

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,10 +47,10 @@ final class ServiceIsolation {
   /**
    * Changes the services.
    *
-   * @param nodes the services that clients talk to; empty if all are
+   * @param hasClients whether Ordeal's clients talk to a service
    * @param ofMachine the addresses of this machine
    */
-  void apply(List<String> nodes, List<InetAddress> ofMachine) {
+  void apply(Predicate<String> hasClients, List<InetAddress> ofMachine) {
     Set<String> outer = new HashSet<>(Set.of("host-gateway"));
     ofMachine.stream()
         .filter(each -> !each.isLoopbackAddress())
@@ -64,7 +65,7 @@ final class ServiceIsolation {
           namespaces(name, service);
           otherContainers(name, service);
           waysOut(name, service, outer);
-          ports(name, service, nodes.isEmpty() || nodes.contains(name));
+          ports(name, service, hasClients.test(name));
           aliasContainerName(service);
           service.remove("logging");
           if (!readsLabels) {

@@ -48,7 +48,7 @@ public final class TestServices {
       throw new IllegalArgumentException(
           "--compose needs --target, whose client tests the services, since none of them has test commands in "
               + TEMPLATES
-              + "; 'explore' can judge by ordinary tests");
+              + "; 'explore --on docker' can judge by ordinary tests");
     }
     return others.isEmpty() ? lasting : others;
   }

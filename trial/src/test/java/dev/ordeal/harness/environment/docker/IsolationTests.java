@@ -24,7 +24,7 @@ class IsolationTests {
         ComposeConfig.of(Yaml.parse("c.yml", "{" + yaml + "}"), Set.of("a", "b"));
     Sharing sharing = new Sharing(List.of(shared));
     Subnet taken = Subnet.parse("192.0.2.1/24", "network shop").orElseThrow();
-    new ServiceIsolation(config, "p", sharing).apply(List.of(), List.of(taken.address()));
+    new ServiceIsolation(config, "p", sharing).apply(service -> true, List.of(taken.address()));
     new NetworkIsolation(config, "p", sharing, List.of(taken)).apply();
     new MountIsolation(config, "p", sharing);
     sharing.check();

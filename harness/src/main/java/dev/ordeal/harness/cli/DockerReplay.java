@@ -1,0 +1,138 @@
+package dev.ordeal.harness.cli;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.explore.Heartbeat;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioException;
+import dev.ordeal.harness.scenario.ScenarioSource;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.search.DockerTrial;
+import dev.ordeal.harness.search.Recheck;
+import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.harness.walk.WalkStep;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * {@code replay} and {@code recheck} of a stack's scenario, on Docker and without the simulator.
+ */
+record DockerReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean json) {
+  /** Each takes minutes. */
+  static final int RECHECKS = 3;
+
+  /** Returns the text of a scenario file, or of the scenario of a run. */
+  static Optional<String> text(Path path, Optional<String> compose) throws IOException {
+    Path file =
+        Files.isDirectory(path)
+            ? path.resolve(ScenarioTrial.STEPS)
+            : path.toString().endsWith(".json") ? path.resolveSibling(ScenarioTrial.STEPS) : path;
+    return Files.isRegularFile(file)
+        ? Optional.of(ScenarioSource.read(file, compose))
+        : Optional.empty();
+  }
+
+  static Scenario read(
+      String text,
+      Registry registry,
+      Optional<HostAccess> host,
+      SettingsOption settings,
+      Path store)
+      throws ScenarioException {
+    Scenario read =
+        DockerTrial.read(
+            text,
+            registry,
+            host.orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "it was recorded on Docker, where containers can reach the network: add --on docker")));
+    return read.with(settings.apply(read.plan().change().store(store)).plan());
+  }
+
+  private DockerTrial.Ended run(Scenario steps) throws TrialException, IOException {
+    try (Heartbeat heartbeat = Heartbeat.start("still starting the stack", err::println)) {
+      return DockerTrial.run(
+          steps,
+          new DockerTrial.Guide() {
+            @Override
+            public void say(String words) {
+              err.println(words);
+            }
+
+            @Override
+            public void working(String activity) {
+              heartbeat.setStatus("still " + activity);
+            }
+          });
+    }
+  }
+
+  int replay() throws TrialException, IOException {
+    DockerTrial.Ended ended = run(scenario);
+    TrialResult result =
+        ended.run().orElseThrow(() -> new CommandFailure(ExitCode.UNKNOWN, ended.result().words()));
+    TrialSummary summary = TrialSummary.of(result.plan(), result);
+    out.print(json ? JsonLine.of(summary.json()) : summary.text());
+    out.flush();
+    return ExitCode.of(result.verdict().status());
+  }
+
+  /** Runs it until it fails. A pass needs a fault that takes effect, and tests that can fail. */
+  int recheck(int runs) throws TrialException, IOException {
+    WalkStep last = new WalkStep.FailSuite();
+    Scenario checked =
+        scenario.withSteps(
+            Stream.concat(
+                    scenario.steps().stream().filter(step -> !step.equals(last)), Stream.of(last))
+                .toList());
+    for (int count = 1; ; count++) {
+      DockerTrial.Ended ended = run(checked);
+      if (ended.failure().isPresent()) {
+        boolean isSame =
+            scenario
+                .expectedFailure()
+                .map(expected -> expected.isShownBy(ended.failure().get()))
+                .orElse(true);
+        print(
+            isSame ? Recheck.Answer.STILL_FAILS : Recheck.Answer.FAILS_IN_ANOTHER_WAY,
+            count,
+            ended.result().words(),
+            ended);
+        return ExitCode.INVALID;
+      } else if (!ended.result().outcome().isPass() || !ended.tookEffect()) {
+        print(
+            Recheck.Answer.CANNOT_TELL,
+            count,
+            ended.result().outcome().isPass() ? "no fault took effect" : ended.result().words(),
+            ended);
+        return ExitCode.UNKNOWN;
+      } else if (count == runs) {
+        print(Recheck.Answer.FIXED, count, "0 of " + runs + " runs on Docker fail now", ended);
+        return ExitCode.VALID;
+      }
+    }
+  }
+
+  private void print(Recheck.Answer answer, int runs, String words, DockerTrial.Ended last) {
+    Optional<String> report = last.run().map(result -> result.run().report().toString());
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("answer", answer.word());
+    fields.put("now", new Recheck.Count(answer == Recheck.Answer.STILL_FAILS ? 1 : 0, runs));
+    fields.put("otherFailures", answer == Recheck.Answer.FAILS_IN_ANOTHER_WAY ? 1 : 0);
+    fields.put("undecided", answer == Recheck.Answer.CANNOT_TELL ? 1 : 0);
+    report.ifPresent(path -> fields.put("report", path));
+    out.print(
+        json
+            ? JsonLine.of(fields)
+            : answer.word() + ": " + words + report.map("\nreport: "::concat).orElse("") + "\n");
+    out.flush();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.ordeal.harness.cli;
+
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.target.HostAccess;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** What a stack on Docker may run and use on this machine. */
+final class HostOptions {
+  @Option(
+      names = "--share",
+      paramLabel = "NAMES",
+      description =
+          "On Docker: volumes, networks, paths or sockets of yours that the stack may use as they are.")
+  private String share;
+
+  @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
+  private CommandLine.Model.CommandSpec spec;
+
+  static final String TESTS =
+      "After --, the command that runs the stack's tests on this machine. It implies --on docker.";
+
+  /**
+   * Returns the access, if the user has asked for Docker.
+   *
+   * @param tests the command's last parameters, which count only after {@code --}
+   */
+  Optional<HostAccess> access(
+      Optional<String> on, List<String> tests, Map<String, String> settings) {
+    List<String> all = spec.root().commandLine().getParseResult().expandedArgs();
+    if (!tests.isEmpty() && all.indexOf("--") != all.size() - tests.size() - 1) {
+      throw new CommandLine.UnmatchedArgumentException(spec.commandLine(), tests);
+    }
+    if (on.map("docker"::equals).orElse(!tests.isEmpty())) {
+      return Optional.of(
+          new HostAccess(
+              tests,
+              Optional.ofNullable(settings.get(ComposeTarget.SETUP)),
+              Optional.ofNullable(share)));
+    }
+    if (!tests.isEmpty() || share != null) {
+      throw new IllegalArgumentException("--share and a command after -- need --on docker");
+    }
+    return Optional.empty();
+  }
+
+  /** Refuses an environment that has no recovery table. */
+  static Optional<String> simOrDocker(String on) {
+    if (on != null && !List.of("sim", "docker").contains(on)) {
+      throw new IllegalArgumentException("--on: expected sim or docker, found '" + on + "'");
+    }
+    return Optional.ofNullable(on);
+  }
+}

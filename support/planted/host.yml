@@ -1,0 +1,5 @@
+services:
+  store:
+    init: true
+    ports: ["8080"]
+    volumes: ["./tests:/tests:ro"]

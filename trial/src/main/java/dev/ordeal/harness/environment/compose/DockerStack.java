@@ -1,0 +1,48 @@
+package dev.ordeal.harness.environment.compose;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.docker.ComposeFile;
+import dev.ordeal.harness.environment.docker.ResolvedCompose;
+import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.harness.stack.Stack;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A stack that only Docker runs, so its images are neither unpacked nor checked. A JVM reads each
+ * once.
+ */
+final class DockerStack {
+  private static final Map<String, DockerStack> KNOWN = new ConcurrentHashMap<>();
+
+  private final ResolvedCompose compose;
+  private final Map<String, ImageConfig> images = new ConcurrentHashMap<>();
+
+  private DockerStack(String files) {
+    try {
+      compose = ResolvedCompose.of(ComposeFile.parse(files));
+    } catch (EnvironmentException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  static DockerStack of(String files) {
+    return KNOWN.computeIfAbsent(files, DockerStack::new);
+  }
+
+  Stack stack() {
+    return compose.stack();
+  }
+
+  ImageConfig image(String service) {
+    return images.computeIfAbsent(service, this::inspect);
+  }
+
+  private ImageConfig inspect(String service) {
+    try {
+      return compose.imageConfig(service, ComposeSnapshot.progress());
+    } catch (EnvironmentException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package dev.ordeal.harness.environment.docker;
+
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.local.HostProcess;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Runs the user's commands on this machine, so that their calls of Compose reach one trial's
+ * project.
+ */
+final class HostCommands implements AutoCloseable {
+  private final String project;
+  private final WorkDirectory directory;
+  private final Path folder;
+  private final Map<String, String> variables = new TreeMap<>();
+  private final List<HostProcess> started = new ArrayList<>();
+
+  /**
+   * Writes the configuration, which may hold passwords, into a folder that only this user can read.
+   */
+  HostCommands(ComposeFile file, ComposeConfig config, String project, EngineEndpoint engine)
+      throws IOException, EnvironmentException {
+    this.project = project;
+    // In the cache, since the temporary folder may not allow programs.
+    directory = WorkDirectory.createInCache("tests");
+    Set<PosixFilePermission> own = PosixFilePermissions.fromString("rwx------");
+    folder =
+        Files.createDirectory(
+                directory.path().resolve("host"), PosixFilePermissions.asFileAttribute(own))
+            .toAbsolutePath();
+    for (String name : List.of("docker", "docker-compose")) {
+      try (InputStream script = HostCommands.class.getResourceAsStream("compose.sh")) {
+        Files.copy(script, folder.resolve(name));
+      }
+      Files.setPosixFilePermissions(folder.resolve(name), own);
+    }
+    variables.putAll(engine.variables());
+    variables.put(
+        "COMPOSE_FILE",
+        Files.writeString(folder.resolve("compose.json"), config.root().toString()).toString());
+    variables.put("COMPOSE_PROJECT_NAME", project);
+    variables.put("ORDEAL_PROJECT", project);
+    variables.put("ORDEAL_FOLDER", file.folder().toString());
+    variables.put("ORDEAL_COMPOSE", String.join(" ", ComposeFile.program()));
+    variables.put("ORDEAL_PATH", System.getenv("PATH"));
+    variables.put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
+  }
+
+  Containers.Execution run(List<String> command) {
+    try {
+      HostProcess process =
+          new HostProcess(command, variables, folder.resolve(project + "-run-" + started.size()));
+      started.add(process);
+      return process;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Says so if a command has tried to start or stop the stack. */
+  Optional<String> failure() {
+    try {
+      return Optional.of(
+          "the tests call 'docker compose %s', but Ordeal starts and stops the stack: give it only the command that runs the tests, and put other preparations into --set setup=COMMAND"
+              .formatted(Files.readString(folder.resolve("refused")).strip()));
+    } catch (IOException nothingRefused) {
+      return Optional.empty();
+    }
+  }
+
+  /** Ends all commands, so that none creates a container while the project is removed. */
+  void kill() {
+    HostProcess.killAll(started);
+  }
+
+  @Override
+  public void close() {
+    try {
+      directory.delete();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package dev.ordeal.harness.environment.local;
+
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.Leftover;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A user's command on this machine. It has the tags of a node, so that its orphans can be found.
+ *
+ * <p>This type is internal.
+ */
+public final class HostProcess implements Containers.Execution {
+  private final Process process;
+  private final String tag;
+  private final Path output;
+
+  /**
+   * Starts a command in the present folder.
+   *
+   * @param output a new file, whose name no other command has
+   */
+  public HostProcess(List<String> command, Map<String, String> variables, Path output)
+      throws IOException {
+    this.output = output;
+    this.tag = output.getFileName().toString();
+    // Java would look for the program on its own PATH.
+    ProcessBuilder builder =
+        new ProcessBuilder(Stream.concat(Stream.of("env"), command.stream()).toList())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder.environment().putAll(variables);
+    builder.environment().putAll(ProcessTags.variables(HarnessId.own(), tag, "the tests"));
+    process = builder.start();
+    process.getOutputStream().close();
+  }
+
+  /** Removes the processes and folders of harnesses that were killed. */
+  public static void removeLeftovers() throws IOException, EnvironmentException {
+    for (Leftover each : hasProc() ? LocalLeftovers.find() : List.<Leftover>of()) {
+      each.remove();
+    }
+  }
+
+  private static boolean hasProc() {
+    return Files.isDirectory(Path.of("/proc/self"));
+  }
+
+  @Override
+  public CompletionStage<Containers.Exit> exit() {
+    return process
+        .onExit()
+        .thenApply(ended -> new Containers.Exit(OptionalInt.of(ended.exitValue()), outputSoFar()));
+  }
+
+  @Override
+  public String outputSoFar() {
+    try (InputStream in = Files.newInputStream(output)) {
+      in.skipNBytes(Math.max(0, Files.size(output) - Containers.OUTPUT_CHARS));
+      return new String(in.readNBytes(Containers.OUTPUT_CHARS), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void kill() {
+    killAll(List.of(this));
+  }
+
+  /** Kills these commands with their children, also those that have outlived their parent. */
+  public static void killAll(List<HostProcess> commands) {
+    Set<String> tags = commands.stream().map(each -> each.tag).collect(Collectors.toSet());
+    try {
+      Stream<ProcessHandle> tagged =
+          (hasProc() ? Proc.pids() : List.<Long>of())
+              .stream()
+                  .filter(pid -> tags.contains(Proc.environment(pid).get(ProcessTags.TRIAL)))
+                  .flatMap(pid -> ProcessHandle.of(pid).stream());
+      Stream.concat(commands.stream().map(each -> each.process.toHandle()), tagged)
+          .filter(ProcessHandle::isAlive)
+          .flatMap(each -> Stream.concat(Stream.of(each), each.descendants()))
+          .toList()
+          .forEach(ProcessHandle::destroyForcibly);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package dev.ordeal.harness.recovery;
+
+/** A walk that implements this hears how its stack does, in the thread of the trial. */
+public interface RecoveryListener {
+  RecoveryListener NONE = new RecoveryListener() {};
+
+  /** Hears each run that a rule judges. */
+  default void observed(Observation run) {}
+
+  default void started(Baseline baseline) {}
+
+  /**
+   * Hears each result but that of a start that has passed.
+   *
+   * @param tookEffect whether a fault since the last result was seen to take effect
+   */
+  default void decided(RecoveryResult result, boolean tookEffect) {}
+}

@@ -1,0 +1,80 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
+import dev.ordeal.harness.recovery.ServiceFault;
+import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.report.search.RecoveryTable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Chooses the cells of a recovery table on Docker, and their order. */
+final class DockerCells {
+  private static final Set<ServiceFault> SIMULATED =
+      EnumSet.of(ServiceFault.POWER, ServiceFault.FULL_DISK);
+  private static final Set<ServiceFault> OF_NETWORK =
+      EnumSet.of(
+          ServiceFault.NEW_ADDRESS, ServiceFault.CUT, ServiceFault.RESET, ServiceFault.NO_DNS);
+
+  private DockerCells() {}
+
+  /**
+   * Returns the cells of a shard: column by column, and first the services that most others need.
+   */
+  static RecoveryTrials of(SearchPlan plan, ComposeTarget target, Consumer<String> notes) {
+    RecoveryTrials all = RecoveryTrials.of(target, plan.space().faults());
+    List<Cell> cells = new ArrayList<>(all.cells());
+    if (plan.space().nemesis().equals(ExplorationSpace.MAIN)) {
+      cells.removeIf(cell -> !RecoveryTable.MAIN_FAULTS.contains(cell.fault().words()));
+    }
+    String disks = "power and full disk need the simulator: leave out --on docker to get them";
+    if (cells.removeIf(cell -> SIMULATED.contains(cell.fault()))) {
+      if (cells.isEmpty()) {
+        throw new IllegalArgumentException(disks);
+      }
+      notes.accept(disks);
+    }
+    Stack stack = target.stack();
+    if (cells.removeIf(
+        cell ->
+            OF_NETWORK.contains(cell.fault())
+                && !stack.service(cell.service().name(), target.files()).hasOwnNetwork())) {
+      notes.accept("a service without a network of its own gets no fault of the network");
+    }
+    if (cells.size() < plan.step()) {
+      throw new IllegalArgumentException(
+          "the table has %s, which is too few: choose more faults or services, or fewer shards"
+              .formatted(Phrases.count(cells.size(), "cell")));
+    }
+    cells.sort(
+        Comparator.comparing(Cell::fault)
+            .thenComparing(cell -> -stack.needing(cell.service().name()).size()));
+    return new RecoveryTrials(
+        all.services(),
+        IntStream.range(0, cells.size())
+            .filter(i -> i % plan.step() == plan.shard() - 1)
+            .mapToObj(cells::get)
+            .toList());
+  }
+
+  /** Returns how long some cells take if the stack recovers at once. */
+  static Duration leastTime(RecoveryTrials trials, List<Cell> cells, Baseline baseline) {
+    long nanos =
+        cells.stream()
+            .flatMap(cell -> trials.steps(cell).stream())
+            .mapToLong(step -> step instanceof WalkStep.Wait wait ? wait.nanos() : 0)
+            .sum();
+    return baseline.watchLength().multipliedBy(cells.size()).plusNanos(nanos);
+  }
+}

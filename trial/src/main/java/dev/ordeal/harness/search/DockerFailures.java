@@ -1,0 +1,126 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioException;
+import dev.ordeal.harness.scenario.ScenarioNeeds;
+import dev.ordeal.harness.scenario.ScenarioSource;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.search.FailureEntry;
+import dev.ordeal.report.search.FailureEntry.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Lists the failed cells of a search on Docker. A known scenario does not run there by itself,
+ * since its cell does.
+ */
+final class DockerFailures {
+  private final SearchPlan plan;
+  private final SearchProgress progress;
+  private final FailureList list = new FailureList();
+  private final Map<Path, Signature> known = new LinkedHashMap<>();
+  private final Set<Path> seen = new HashSet<>();
+
+  DockerFailures(SearchPlan plan, SearchProgress progress) throws IOException {
+    this.plan = plan;
+    this.progress = progress;
+    for (Path file :
+        plan.known().filter(Files::exists).isPresent()
+            ? ScenarioFile.list(plan.known().get())
+            : List.<Path>of()) {
+      try {
+        Scenario scenario =
+            DockerTrial.read(
+                ScenarioSource.read(file, Optional.empty()), plan.registry(), HostAccess.NONE);
+        known.put(
+            file,
+            signature(
+                scenario
+                    .expectedFailure()
+                    .orElseThrow(() -> new IOException("it needs a line 'expect'")),
+                scenario));
+      } catch (IOException | ScenarioException | IllegalArgumentException e) {
+        list.put(
+            new ListedFailure(
+                State.NOT_CHECKED,
+                Optional.empty(),
+                e.getMessage(),
+                file,
+                Optional.empty(),
+                recheck(file)));
+      }
+    }
+  }
+
+  private static Signature signature(Failure failure, Scenario scenario) {
+    return new Signature(failure, ScenarioNeeds.of(scenario, List.of()));
+  }
+
+  private String recheck(Path file) {
+    return plan.commands().recheck().apply(file, List.of());
+  }
+
+  /** Adds a failure that its control has upheld. */
+  void add(Scenario scenario, Failure failure, RunDirectory run) throws IOException {
+    Signature signature = signature(failure, scenario);
+    list.count(new SeedPath(1, List.of(0), SeedPath.Kind.CELL), signature);
+    Path own = run.path().resolve(FailureStore.SCENARIO);
+    run.write(own, ScenarioText.of(scenario.expecting(failure), List.of(failure.words())));
+    if (list.failing(any -> true).stream().anyMatch(signature::is)) {
+      return;
+    }
+    Optional<Path> listed =
+        known.keySet().stream().filter(file -> signature.is(known.get(file))).findFirst();
+    listed.ifPresent(seen::add);
+    State state =
+        listed.map(file -> plan.accepts(file) ? State.KNOWN : State.BACK_AGAIN).orElse(State.NEW);
+    list.put(
+        new ListedFailure(
+            state,
+            Optional.of(signature),
+            failure.words(),
+            listed.orElse(own),
+            Optional.of(run.path()),
+            recheck(listed.orElse(own))));
+    if (state.failsBuild()) {
+      progress.seen(
+          failure,
+          List.of(),
+          run.path(),
+          Shell.ordeal("replay", own)
+              + ComposeTarget.hostOf(scenario.plan().target()).orElseThrow().options());
+    }
+  }
+
+  int failingBuild() {
+    return list.failing(each -> each.state().failsBuild()).size();
+  }
+
+  List<FailureEntry> entries(RunDirectory search) {
+    return list.entries(plan, search);
+  }
+
+  List<String> notes() {
+    return known.keySet().stream()
+        .filter(file -> plan.accepts(file) && !seen.contains(file))
+        .map(
+            file ->
+                "No cell failed as %s does. This says whether it is fixed: %s"
+                    .formatted(file, recheck(file)))
+        .toList();
+  }
+}

@@ -1,0 +1,376 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.explore.Coverage;
+import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.RecoveryTally;
+import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.report.search.Tried;
+import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.workload.settings.Durations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Fills a recovery table on Docker. A start costs as much as many faults there, so one stack serves
+ * cell after cell until it breaks.
+ */
+final class DockerSearch {
+  private final SearchPlan plan;
+  private final SearchProgress progress;
+  private final Deadline end;
+  private final RunDirectory directory;
+  private final DockerFailures failures;
+  private final long startNanos = System.nanoTime();
+  private final Set<String> notes = new LinkedHashSet<>();
+  private final SortedMap<String, Long> faults = new TreeMap<>();
+  private final List<WalkStep.WatchSuite> controls = new ArrayList<>();
+
+  /** The cells that share a stack, and those of services that have failed, which get their own. */
+  private final List<Cell> shared = new ArrayList<>();
+
+  private final List<Cell> alone = new ArrayList<>();
+  private ComposeTarget target;
+  private RecoveryTrials trials;
+  private RecoveryTally tally;
+  private boolean canTestsFail;
+  private long tried;
+  private long failed;
+
+  DockerSearch(SearchPlan plan, SearchProgress progress, BooleanSupplier interrupted)
+      throws IOException {
+    this.plan = plan;
+    this.progress = progress;
+    end =
+        Deadline.after(
+            plan.ending() == SearchPlan.Ending.MAIN_FAULTS
+                ? Durations.LONGEST
+                : plan.bounds().time(),
+            interrupted);
+    begin(plan.space().target());
+    failures = new DockerFailures(plan, progress);
+    directory = SearchRecord.createDirectory(plan.store(), plan.name());
+  }
+
+  private void begin(Target stack) {
+    target = ComposeTarget.of(stack).orElseThrow();
+    trials = DockerCells.of(plan, target, notes::add);
+    tally = new RecoveryTally(trials);
+    alone.clear();
+    shared.clear();
+    shared.addAll(trials.cells());
+  }
+
+  ClusterSearch.Result run() throws TrialException, IOException {
+    notes.add(target.suite().orElseThrow().note());
+    progress.say(
+        "starting %s on Docker; faults hit %s"
+            .formatted(target.files(), String.join(", ", tally.table().services())));
+    save(false, List.of());
+    try {
+      while (!hasEnough() && !(shared.isEmpty() && alone.isEmpty())) {
+        if (shared.isEmpty()) {
+          examine(alone.remove(0), List.of(), Optional.empty());
+        } else {
+          new SharedStack().run();
+        }
+      }
+    } catch (TrialException e) {
+      boolean isStopped = e.kind() == TrialException.Kind.INTERRUPTED;
+      save(!isStopped, isStopped ? List.of() : List.of(Secrets.masked(e.getMessage())));
+      throw e;
+    }
+    if (!canTestsFail && tally.unfit().isEmpty() && tally.table().missing() == 0) {
+      passesControl(trials.cell(0), WalkStep.WatchSuite.USUAL);
+    }
+    long nanos = System.nanoTime() - startNanos;
+    if (tally.unfit().isEmpty() && failures.failingBuild() == 0) {
+      tally.table().shortfall(Duration.ofNanos(nanos)).ifPresent(notes::add);
+    }
+    notes.addAll(failures.notes());
+    return new ClusterSearch.Result(
+        save(true, List.of()),
+        plan.space(),
+        new ExplorationProgress(
+            tried, 0, 0, nanos, 0, failed, List.of(), Coverage.NONE, Optional.empty()),
+        Map.of(),
+        Optional.empty(),
+        tried == 0 && tally.unfit().isEmpty(),
+        tally.unfit());
+  }
+
+  private boolean hasEnough() {
+    return end.hasPassed()
+        || tried >= plan.bounds().seeds()
+        || failures.failingBuild() >= plan.bounds().stopAfter()
+        || tally.unfit().isPresent();
+  }
+
+  private static String name(Cell cell) {
+    return cell.service().name() + ", " + cell.fault().words();
+  }
+
+  private class Telling implements DockerTrial.Guide {
+    @Override
+    public void say(String words) {
+      progress.say(words);
+    }
+
+    @Override
+    public void working(String activity) {
+      progress.working(activity);
+    }
+  }
+
+  /** One start, which serves the {@link #shared} cells in turn. */
+  private final class SharedStack extends Telling {
+    private final List<Cell> passed = new ArrayList<>();
+    private boolean isWatching = controls.isEmpty();
+    private boolean hasStarted;
+    private boolean hasSeenError;
+    private boolean isEnding;
+
+    void run() throws TrialException, IOException {
+      Cell first = shared.get(0);
+      List<WalkStep> steps =
+          new ArrayList<>(isWatching ? List.of(WalkStep.WatchSuite.USUAL) : List.of());
+      steps.addAll(inTurn(shared));
+      steps.add(new WalkStep.FailSuite());
+      DockerTrial.Ended ended = DockerTrial.run(scenario("table", steps), this);
+      if (ended.result().outcome().isPass()) {
+        canTestsFail = true;
+      } else if (ended.result().outcome().isUnfit()) {
+        cannotJudge(shared.isEmpty() ? first : shared.get(0), ended);
+      } else {
+        Cell cell = shared.remove(0);
+        progress.say(
+            "%s: suspected, and repeated on a fresh stack now. %s"
+                .formatted(name(cell), ended.result().words()));
+        examine(cell, passed, Optional.of(ended));
+      }
+    }
+
+    @Override
+    public void started(Baseline baseline) {
+      hasStarted = true;
+      long minutes = DockerCells.leastTime(trials, shared, baseline).toMinutes() + 1;
+      say(
+          "the tests pass in %s; the table needs about %s for %s, plus the time that services take to come back"
+              .formatted(
+                  Phrases.seconds(baseline.runNanos()),
+                  Phrases.count(minutes, "minute"),
+                  Phrases.count(shared.size(), "cell")));
+    }
+
+    @Override
+    public void observed(Observation run) {
+      hasSeenError |= hasStarted && run.testError().isPresent();
+    }
+
+    @Override
+    public void decided(RecoveryResult result, boolean tookEffect) {
+      if (!result.outcome().isPass() || isEnding) {
+        return;
+      }
+      if (isWatching) {
+        isWatching = false;
+        controls.add(WalkStep.WatchSuite.USUAL);
+      } else {
+        Cell cell = shared.remove(0);
+        passed.add(cell);
+        fill(cell, result, tookEffect);
+        // Tests that have missed an outage, and all faults before it, may be unable to fail.
+        isEnding = result.passedInFault() && !hasSeenError && !canTestsFail;
+      }
+      isEnding |= shared.isEmpty() || DockerSearch.this.hasEnough();
+    }
+
+    @Override
+    public boolean hasEnough() {
+      return isEnding;
+    }
+  }
+
+  private List<WalkStep> inTurn(List<Cell> cells) {
+    return cells.stream()
+        .flatMap(
+            cell ->
+                Stream.concat(trials.steps(cell).stream(), Stream.of(new WalkStep.AwaitSuite())))
+        .toList();
+  }
+
+  private Scenario scenario(String name, List<WalkStep> steps) {
+    TrialPlan trial =
+        Trial.named(name)
+            .target(target)
+            .on(new SimEnvironment())
+            .workload(plan.space().workload())
+            .seed(1)
+            .store(plan.store())
+            .plan();
+    return new Scenario(trial, List.of(), List.of(), Optional.empty()).withSteps(steps);
+  }
+
+  /**
+   * Runs a cell on a fresh stack; if it passes there, also after the earlier cells.
+   *
+   * @param suspicion how it has failed on a shared stack
+   */
+  private void examine(Cell cell, List<Cell> earlier, Optional<DockerTrial.Ended> suspicion)
+      throws TrialException, IOException {
+    Scenario scenario = scenario("explore", trials.steps(cell));
+    DockerTrial.Ended ended = DockerTrial.run(scenario, new Telling());
+    if (contradicts(ended, suspicion) && !earlier.isEmpty()) {
+      progress.say(name(cell) + ": passed alone, and repeated after the earlier faults now");
+      scenario =
+          scenario(
+              "explore",
+              Stream.concat(inTurn(earlier).stream(), trials.steps(cell).stream()).toList());
+      ended = DockerTrial.run(scenario, new Telling());
+    }
+    RecoveryResult result = ended.result();
+    if (result.outcome().isUnfit()) {
+      cannotJudge(cell, ended);
+    } else if (contradicts(ended, suspicion)) {
+      DockerTrial.Ended once = suspicion.orElseThrow();
+      noteUnclear(cell, once);
+      fill(
+          cell,
+          RecoveryResult.of(
+              Outcome.UNCLEAR,
+              "It failed once, but not on a fresh stack. " + once.result().words()),
+          true);
+    } else if (result.outcome().isPass()) {
+      fill(cell, result, ended.tookEffect());
+    } else if (passesControl(cell, ended.control())) {
+      if (ended.failure().isPresent()) {
+        failed++;
+        failures.add(scenario, ended.failure().get(), ended.run().orElseThrow().run());
+      } else {
+        noteUnclear(cell, ended);
+      }
+      shared.stream().filter(other -> other.service().equals(cell.service())).forEach(alone::add);
+      shared.removeAll(alone);
+      fill(cell, result, ended.tookEffect());
+    }
+  }
+
+  /** A shared stack is not waited for as long, so a late recovery explains its failure. */
+  private boolean contradicts(DockerTrial.Ended again, Optional<DockerTrial.Ended> suspicion) {
+    return suspicion.isPresent()
+        && again.result().outcome().isPass()
+        && again.result().millis()
+            < plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT).toMillis();
+  }
+
+  private void noteUnclear(Cell cell, DockerTrial.Ended ended) {
+    notes.add(
+        "This repeats the unclear trial of %s: %s%s"
+            .formatted(
+                name(cell),
+                Shell.ordeal("replay", ended.run().orElseThrow().run().path()),
+                ComposeTarget.hostOf(target).orElseThrow().options()));
+  }
+
+  private boolean passesControl(Cell cell, WalkStep.WatchSuite watch)
+      throws TrialException, IOException {
+    if (canTestsFail && controls.stream().anyMatch(each -> each.covers(watch))) {
+      return true;
+    }
+    progress.say("running the tests as often on a fresh stack without any fault");
+    DockerTrial.Ended ended =
+        DockerTrial.run(
+            scenario("control", List.of(watch, new WalkStep.FailSuite())), new Telling());
+    if (!ended.result().outcome().isPass()) {
+      cannotJudge(cell, ended);
+      return false;
+    }
+    controls.add(watch);
+    canTestsFail = true;
+    return true;
+  }
+
+  private void cannotJudge(Cell cell, DockerTrial.Ended ended) {
+    if (ended.jobs().isEmpty()
+        || target.jobs().containsAll(ended.jobs())
+        || trials.services().stream().allMatch(each -> ended.jobs().contains(each.name()))) {
+      tally.add(trials.cells().indexOf(cell), ended.result(), false);
+    } else {
+      progress.say(
+          "starting again, since %1$s ended without a fault; --set jobs=%1$s saves that start"
+              .formatted(String.join(",", ended.jobs())));
+      begin(target.withJobs(ended.jobs()));
+    }
+  }
+
+  private void fill(Cell cell, RecoveryResult result, boolean tookEffect) {
+    tried++;
+    faults.merge(cell.fault().fault(), 1L, Long::sum);
+    tally.add(trials.cells().indexOf(cell), result, tookEffect).ifPresent(progress::filled);
+    try {
+      save(false, List.of());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private SearchPage save(boolean hasEnded, List<String> errors) throws IOException {
+    SearchPage page =
+        new SearchPage(
+            new SearchRecord(
+                plan.name(),
+                plan.commands().search(),
+                plan.known().map(Path::toString).orElse(""),
+                hasEnded,
+                (System.nanoTime() - startNanos) / 1_000_000,
+                failures.entries(directory),
+                new Tried(
+                    tried,
+                    failed,
+                    new TreeMap<>(faults),
+                    new TreeSet<>(),
+                    new TreeSet<>(),
+                    List.of(),
+                    List.of()),
+                errors,
+                List.copyOf(notes),
+                tally.table().cells(),
+                plan.subject() + " on Docker",
+                List.of()),
+            directory);
+    page.write();
+    progress.saved(page);
+    return page;
+  }
+}

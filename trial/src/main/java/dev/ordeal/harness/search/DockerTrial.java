@@ -1,0 +1,294 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.ErrorLines;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryListener;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialLifecycle;
+import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioException;
+import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioSource;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.nemesis.NemesisPlan;
+import dev.ordeal.report.secret.Secrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * One start of a stack on Docker, in which it takes the steps of a scenario. Its own tests judge
+ * it.
+ */
+public final class DockerTrial implements Walk, RecoveryListener, TrialListener {
+  /** The file of a run with the output of the last run of the tests that failed. */
+  static final String TESTS_LOG = "tests.log";
+
+  /** Says where a trial is, and may end it between two checks. */
+  public interface Guide extends RecoveryListener {
+    void say(String words);
+
+    /** Hears what the trial waits for. */
+    default void working(String activity) {}
+
+    /** Returns whether to leave out the remaining faults. */
+    default boolean hasEnough() {
+      return false;
+    }
+  }
+
+  /**
+   * How a trial ended.
+   *
+   * @param run empty if the stack did not start
+   * @param control what must pass without faults, to match all its runs of the tests
+   * @param jobs the nodes that ended with exit code 0 before any fault
+   */
+  public record Ended(
+      RecoveryResult result,
+      boolean tookEffect,
+      Optional<TrialResult> run,
+      WalkStep.WatchSuite control,
+      List<String> jobs) {
+    public Optional<Failure> failure() {
+      return run.flatMap(each -> Failure.of(each.violations(), each.verdict()));
+    }
+  }
+
+  private final Scenario scenario;
+  private final Guide guide;
+  private final List<RecoveryResult> results = new ArrayList<>();
+  private final Set<String> jobs = new TreeSet<>();
+  private Optional<Path> directory = Optional.empty();
+  private Optional<Observation> lastFailed = Optional.empty();
+  private boolean tookEffect;
+  private boolean hasHadFault;
+  private volatile boolean isJvmEnding;
+  private volatile boolean isLaunching = true;
+
+  private DockerTrial(Scenario scenario, Guide guide) {
+    this.scenario = scenario;
+    this.guide = guide;
+  }
+
+  /** Reads a scenario of a stack with tests, wherever it was recorded. */
+  public static Scenario read(String text, Registry registry, HostAccess host)
+      throws ScenarioException {
+    Scenario scenario =
+        ScenarioReader.read(ScenarioSource.forDocker(text), registry, new SimEnvironment());
+    Target target = scenario.plan().target();
+    if (TestSuite.of(target).isEmpty() || !scenario.isWalk()) {
+      throw new IllegalArgumentException(
+          "this needs the steps of a Compose file that its ordinary tests judge");
+    }
+    return scenario.with(
+        scenario.plan().with(ComposeTarget.onDocker(target.settings().changes(), host)));
+  }
+
+  /**
+   * Runs a scenario whose target was made for Docker.
+   *
+   * @throws TrialException if it is refused or interrupted, or there is no engine
+   */
+  public static Ended run(Scenario scenario, Guide guide) throws TrialException, IOException {
+    TestSuite.of(scenario.plan().target())
+        .flatMap(TestSuite::unnamed)
+        .ifPresent(
+            why -> {
+              throw new IllegalArgumentException(why);
+            });
+    DockerTrial trial = new DockerTrial(scenario, guide);
+    try (ShutdownHook hook = new ShutdownHook(trial::stopLaunch)) {
+      hook.install();
+      return trial.run();
+    }
+  }
+
+  /**
+   * A trial hears of Ctrl-C only once its stack is up, and Compose may wait for minutes until then.
+   */
+  private void stopLaunch() {
+    isJvmEnding = true;
+    if (isLaunching) {
+      ProcessHandle.current()
+          .descendants()
+          .filter(each -> each.info().commandLine().orElse("").contains("--project-name ordeal-"))
+          .forEach(ProcessHandle::destroy);
+    }
+  }
+
+  private Ended run() throws TrialException, IOException {
+    TrialScript listed = scenario.script();
+    TrialPlan plan = scenario.plan().change().on(new DockerEnvironment()).nemesis(nemesis()).plan();
+    Optional<String> refusal = TrialLifecycle.refusal(plan, listed);
+    if (refusal.isPresent()) {
+      throw new TrialException(TrialException.Kind.REFUSED, refusal.get());
+    }
+    Optional<TrialResult> run = Optional.empty();
+    try {
+      run =
+          Optional.of(
+              Trial.run(
+                  plan,
+                  new TrialScript(
+                      listed.workload(), listed.schedule(), listed.heal(), Optional.of(this)),
+                  ScenarioTrial.keeper(Optional.of(ScenarioText.of(scenario, List.of())))
+                      .and(this)));
+      if (RecoveryResult.in(run.get().history()).isEmpty()) {
+        giveUp(run.get().verdict().reason());
+      }
+    } catch (TrialException e) {
+      if (isJvmEnding) {
+        throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);
+      }
+      if (directory.isEmpty()
+          || e.kind() == TrialException.Kind.REFUSED
+          || e.kind() == TrialException.Kind.INTERRUPTED) {
+        throw e;
+      }
+      giveUp(Phrases.capitalized(e.getMessage()) + ". See " + directory.get() + ".");
+    }
+    RecoveryResult last = results.get(results.size() - 1);
+    if (!last.outcome().isPass() && lastFailed.isPresent()) {
+      keepOutput(
+          lastFailed.get().output(),
+          last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS && jobs.isEmpty());
+    }
+    List<WalkStep.WatchSuite> controls = results.stream().map(RecoveryResult::control).toList();
+    return new Ended(
+        last,
+        tookEffect,
+        run,
+        new WalkStep.WatchSuite(
+            controls.stream().mapToInt(WalkStep.WatchSuite::runs).sum(),
+            controls.stream().mapToLong(WalkStep.WatchSuite::nanos).sum()),
+        List.copyOf(jobs));
+  }
+
+  /** Names what the steps need of the containers. A restart needs no more than a kill. */
+  private NemesisPlan nemesis() {
+    return NemesisPlan.random(
+        scenario.plan().nemesis().text(),
+        scenario.plan().nemesis().faults().stream()
+            .filter(fault -> !(fault instanceof ActionFault))
+            .toList());
+  }
+
+  private void giveUp(String why) {
+    results.add(RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, Secrets.masked(why)));
+  }
+
+  private void keepOutput(String output, boolean shows) throws IOException {
+    Path file = Files.writeString(directory.orElseThrow().resolve(TESTS_LOG), output + "\n");
+    if (shows && !output.isEmpty()) {
+      guide.say(
+          "from the output of the tests, which is in %s:\n%s"
+              .formatted(file, String.join("\n", ErrorLines.of(output)).indent(2).stripTrailing()));
+    }
+  }
+
+  @Override
+  public void planned(TrialPlan plan, Path run) {
+    directory = Optional.of(run);
+  }
+
+  @Override
+  public void preparing(String step, String detail) {
+    if (isJvmEnding && isLaunching) {
+      throw new IllegalStateException("interrupted");
+    }
+    guide.working(step + (detail.isBlank() ? "" : ": " + detail));
+  }
+
+  @Override
+  public void began(long environmentNanos) {
+    isLaunching = false;
+    guide.working("running the tests");
+  }
+
+  @Override
+  public Walk.Steps begin(Walk.Position position) {
+    Deque<WalkStep> rest = new ArrayDeque<>(scenario.steps());
+    AtomicBoolean isChecked = new AtomicBoolean();
+    return () -> {
+      if (isChecked.get() && guide.hasEnough()) {
+        rest.removeIf(step -> !(step instanceof WalkStep.FailSuite));
+      }
+      WalkStep step = rest.poll();
+      isChecked.set(step instanceof WalkStep.AwaitSuite || step instanceof WalkStep.WatchSuite);
+      hasHadFault |= !(step instanceof WalkStep.WatchSuite);
+      return Optional.ofNullable(step);
+    };
+  }
+
+  @Override
+  public boolean guesses() {
+    return false;
+  }
+
+  /** Each check says for itself whether its fault took effect. */
+  @Override
+  public boolean hasFaults() {
+    return false;
+  }
+
+  @Override
+  public boolean drivesClients() {
+    return true;
+  }
+
+  @Override
+  public void started(Baseline baseline) {
+    guide.started(baseline);
+  }
+
+  @Override
+  public void observed(Observation run) {
+    if (run.testError().isPresent()) {
+      lastFailed = Optional.of(run);
+    }
+    run.exits().stream()
+        .filter(exit -> !hasHadFault && !exit.isError())
+        .forEach(exit -> jobs.add(exit.service()));
+    guide.working(
+        run.isGood()
+            ? "watching whether the tests keep passing"
+            : "waiting for the tests to pass: %.200s".formatted(run.problem()));
+    guide.observed(run);
+  }
+
+  @Override
+  public void decided(RecoveryResult result, boolean effective) {
+    results.add(result);
+    tookEffect |= effective;
+    guide.decided(result, effective);
+  }
+}

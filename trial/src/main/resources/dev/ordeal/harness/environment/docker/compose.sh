@@ -1,0 +1,29 @@
+#!/bin/sh
+# Stands first on the PATH of tests on the host, as docker and as docker-compose. It leads Compose to
+# Ordeal's copy of the stack, whatever files and project the tests name: with the user's own file,
+# `run` would mount the user's data.
+PATH=$ORDEAL_PATH
+if [ "${0##*/}" = docker ]; then
+  [ "${1:-}" = compose ] || exec docker "$@"
+  shift
+fi
+while [ $# -gt 1 ]; do
+  case $1 in
+    -f | --file | -p | --project-name | --project-directory | --env-file | --profile | --ansi | --progress | --parallel | --log-level) shift 2 ;;
+    -*) shift ;;
+    *) break ;;
+  esac
+done
+case ${1:-} in
+  up | down | create | rm | start | stop | restart | kill | scale)
+    echo "$1" >"${0%/*}/refused"
+    echo "Ordeal starts and stops this stack: take 'docker compose $1' out of the tests" >&2
+    exit 1
+    ;;
+  run)
+    # It would start a service that a fault has stopped. Compose 1 takes the option only once.
+    case " $* " in *" --no-deps "*) ;; *) shift && set -- run --no-deps "$@" ;; esac
+    ;;
+esac
+unset COMPOSE_PROFILES
+exec $ORDEAL_COMPOSE --project-name "$ORDEAL_PROJECT" --project-directory "$ORDEAL_FOLDER" --file "${0%/*}/compose.json" "$@"
