@@ -12,7 +12,8 @@ import java.util.Map;
  *     start
  */
 public record Baseline(long runNanos, Map<String, Long> startNanos) {
-  private static final Duration SLACK = Duration.ofSeconds(30);
+  /** Every wait is at least this much longer than what was measured or asked for. */
+  public static final Duration SLACK = Duration.ofSeconds(30);
 
   /** Returns the time after which a run hangs. */
   public Duration runLimit() {

@@ -291,7 +291,12 @@ final class DockerSearch {
     return suspicion.isPresent()
         && again.result().outcome().isPass()
         && again.result().millis()
-            < plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT).toMillis();
+            < plan.space()
+                .workload()
+                .settings()
+                .get(CommandWorkload.RECOVERY_LIMIT)
+                .plus(Baseline.SLACK)
+                .toMillis();
   }
 
   private void noteUnclear(Cell cell, DockerTrial.Ended ended) {
