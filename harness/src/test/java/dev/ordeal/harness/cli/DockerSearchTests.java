@@ -93,7 +93,7 @@ class DockerSearchTests {
         with(FIXED, "services: {web: {ports: ['8000'], volumes: ['%s:/data']}}".formatted(data));
     String tests =
         """
-  docker compose -p mine -f %s run --rm -T web touch /data/by-run
+  env -i "PATH=$PATH" docker -l error compose -p mine -f %s run --rm -T web touch /data/by-run
   docker-compose exec -T web ls /data
   docker compose ps
   docker compose run --rm -T tests
@@ -169,6 +169,32 @@ class DockerSearchTests {
     assertEnds(Result.of("replay", file), 254, "add --on docker");
     assertEnds(Result.of("recheck", file, "--on=docker"), 254, "add --set setup=COMMAND");
     assertThat(folder.resolve("ran")).doesNotExist();
+  }
+
+  @Test
+  void a_job_that_fails_is_named_although_no_service_awaits_it() throws IOException {
+    assertEnds(
+        explore(
+            with(
+                FIXED,
+                "services: {migrate: {image: 'debian:bookworm-slim', command: ls /no-schema}}")),
+        2,
+        "migrate has failed",
+        "/no-schema");
+  }
+
+  @Test
+  void the_container_of_a_run_that_hangs_is_removed() {
+    Result result =
+        explore(
+            FIXED,
+            "--set=command-limit=15s",
+            "--",
+            "sh",
+            "-c",
+            "echo others: $(docker ps -qf label=com.docker.compose.oneoff=True -f name=$COMPOSE_PROJECT_NAME | wc -l); docker compose run -T web sleep 987 2>/dev/null");
+
+    assertEnds(result, 2, "did not end within 15s: others: 0");
   }
 
   @Test

@@ -109,6 +109,11 @@ class RecoveryVerdictTests {
         Arguments.of(tests("true"), kills, 2, "unable to fail"),
         Arguments.of(tests("((runs != 7)) && bash /app/smoke.sh"), kills, 2, "are flaky"),
         Arguments.of(tests("((runs < 5)) && bash /app/smoke.sh"), kills, 2, "rate-limited"),
+        Arguments.of(
+            WORKER.formatted("sleep 9999", "always"),
+            "--services=worker --nemesis=action:restart --seeds=1",
+            0,
+            "nothing found"),
         Arguments.of("web: {}", "--nemesis=kill --seeds=3", 2, "A pass needs 4 cells"),
         Arguments.of("web: {}", "--nemesis=action:restart --seeds=2", 0, "restart +new address\n"),
         Arguments.of(

@@ -59,6 +59,9 @@ public interface Containers {
     throw new UnsupportedOperationException("a command on the host needs Docker");
   }
 
+  /** Kills the containers of any service, at the end of a trial. */
+  void killForGood(String service);
+
   /** Gives a stopped node an address that no container has had, and returns it. */
   String move(String node);
 

@@ -60,10 +60,13 @@ final class DockerCells {
     cells.sort(
         Comparator.comparing(Cell::fault)
             .thenComparing(cell -> -stack.needing(cell.service().name()).size()));
+    // Otherwise a shard could have only a service that the tests do not use.
+    int rows = all.services().size();
+    int shift = rows % plan.step() == 0 ? 1 : 0;
     return new RecoveryTrials(
         all.services(),
         IntStream.range(0, cells.size())
-            .filter(i -> i % plan.step() == plan.shard() - 1)
+            .filter(i -> (i + shift * (i / rows)) % plan.step() == plan.shard() - 1)
             .mapToObj(cells::get)
             .toList());
   }

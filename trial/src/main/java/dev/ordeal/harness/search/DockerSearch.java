@@ -6,6 +6,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
@@ -93,6 +94,8 @@ final class DockerSearch {
   }
 
   ClusterSearch.Result run() throws TrialException, IOException {
+    notes.addAll(ComposeFile.parse(target.files()).notes());
+    notes.forEach(note -> progress.say("note: " + note));
     notes.add(target.suite().orElseThrow().note());
     progress.say(
         "starting %s on Docker; faults hit %s"
@@ -332,9 +335,11 @@ final class DockerSearch {
         || trials.services().stream().allMatch(each -> ended.jobs().contains(each.name()))) {
       tally.add(trials.cells().indexOf(cell), ended.result(), false);
     } else {
-      progress.say(
-          "starting again, since %1$s ended without a fault; --set jobs=%1$s saves that start"
-              .formatted(String.join(",", ended.jobs())));
+      String note =
+          "%1$s ended with exit code 0 without a fault, so it counts as a job and has no row; --set jobs=%1$s saves a start"
+              .formatted(String.join(",", ended.jobs()));
+      notes.add(note);
+      progress.say(note);
       begin(target.withJobs(ended.jobs()));
     }
   }

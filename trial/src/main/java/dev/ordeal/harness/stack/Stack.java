@@ -111,6 +111,15 @@ public record Stack(List<ComposeService> services) {
     return all;
   }
 
+  /** Returns the services that another one depends on with {@code required: false}. */
+  public List<String> optional() {
+    return services.stream()
+        .flatMap(each -> each.dependencies().stream())
+        .filter(each -> !each.required())
+        .map(ComposeService.Dependency::service)
+        .toList();
+  }
+
   public boolean hasDependents(String service) {
     return services.stream().anyMatch(other -> other.dependsOn(service));
   }

@@ -160,15 +160,19 @@ final class RecoveryCheck implements OwnTests {
    * are others.
    */
   private void runWhileDown() {
-    List<Service> others = services().stream().filter(each -> !suite.runsIn(each.name())).toList();
-    List<Service> stopped = others.isEmpty() || suite.isOfHealth() ? services() : others;
-    whenDone(
-        trial.deployment().cluster().kill(nodes(stopped)),
-        () ->
-            tests.run(
-                runLimit(),
-                run ->
-                    end(ControlRule.whileDown(run, stopped.stream().map(Service::name).toList()))));
+    Containers containers = (Containers) trial.deployment();
+    List<String> running =
+        containers.statuses().stream()
+            .filter(each -> each.life() != Containers.Life.STOPPED)
+            .map(Containers.Status::service)
+            .distinct()
+            .toList();
+    List<String> others = running.stream().filter(each -> !suite.runsIn(each)).toList();
+    List<String> stopped = others.isEmpty() || suite.isOfHealth() ? running : others;
+    stopped.forEach(containers::killForGood);
+    trial
+        .scheduler()
+        .execute(() -> tests.run(runLimit(), run -> end(ControlRule.whileDown(run, stopped))));
   }
 
   /** The final phase would wait for the nodes, and so hide how long the recovery takes. */

@@ -99,7 +99,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
                 tests ->
                     tests.withSetup(
                         ComposeSettings.given(given, ComposeSettings.SETUP)
-                            .map(suiteChoice()::setup)));
+                            .map(line -> suiteChoice().setup(line, tests, layout.jobs()))));
     if (simulated.isPresent() && suite.filter(TestSuite::usesHost).isPresent()) {
       throw new IllegalArgumentException(
           "a command on this machine cannot reach a simulated stack: write 'SERVICE: COMMAND', or add --on docker");

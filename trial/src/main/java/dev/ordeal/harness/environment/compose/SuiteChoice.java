@@ -7,6 +7,7 @@ import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.report.secret.Secrets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -116,14 +117,21 @@ record SuiteChoice(
   }
 
   /** Reads the setting {@code setup}. */
-  TestSuite.Check setup(String value) {
+  TestSuite.Check setup(String value, TestSuite suite, List<String> jobs) {
     if (!HostAccess.isInService(value)) {
       return new TestSuite.OnHost(
           host.setup().map(line -> List.of("sh", "-c", line)).orElse(List.of()));
     }
     String[] parts = value.split(":", 2);
-    return new TestSuite.Command(
-        stack.service(parts[0].strip(), "setup").name(), List.of("sh", "-c", parts[1].strip()));
+    String name = stack.service(parts[0].strip(), "setup").name();
+    if (parts[1].isBlank()
+        || jobs.contains(name)
+        || (stack.tests().contains(name) && !suite.runsIn(name))) {
+      throw new IllegalArgumentException(
+          "setup: expected 'SERVICE: COMMAND' with a service that keeps running, found '%s'"
+              .formatted(Secrets.masked(value)));
+    }
+    return new TestSuite.Command(name, List.of("sh", "-c", parts[1].strip()));
   }
 
   private List<TestSuite.InService> healthChecks(Stream<ComposeService> services) {

@@ -70,7 +70,8 @@ final class BorrowedDeployment implements Deployment, Containers {
         new ExitWatcher(
             new Machines(List.of(borrowed.engine()), cluster.nodes()),
             processes,
-            borrowed::started);
+            borrowed::started,
+            containers.stream().map(CommandContainer::id).toList());
   }
 
   /** Puts the prefix before the key of every operation. */
@@ -105,14 +106,22 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   @Override
   public List<Containers.Status> statuses() {
-    return containers.stream()
-        .map(each -> each.status(each.node().map(exits::crashes).orElse(List.of())))
-        .toList();
+    return containers.stream().map(each -> each.status(exits.crashes(each.id()))).toList();
   }
 
   @Override
   public Containers.Execution runOnHost(List<String> command) {
     return commands.flatMap(CommandContainers::host).orElseThrow().run(command);
+  }
+
+  @Override
+  public void killForGood(String service) {
+    for (CommandContainer each : containers) {
+      if (each.service().equals(service)) {
+        each.node().map(processes::get).ifPresent(NodeContainer::expectExit);
+        each.stop();
+      }
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.exception.NotModifiedException;
 import dev.ordeal.harness.environment.Containers;
 import java.io.IOException;
 import java.io.InputStream;
@@ -103,5 +104,13 @@ record CommandContainer(
             : 0;
     return new Containers.Status(
         service, life, Math.max(0, upNanos), state.getExitCodeLong().intValue(), known);
+  }
+
+  void stop() {
+    try {
+      client.stopContainerCmd(id).withTimeout(0).exec();
+    } catch (NotModifiedException stoppedAlready) {
+      // As a job is.
+    }
   }
 }

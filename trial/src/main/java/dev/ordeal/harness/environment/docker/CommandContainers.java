@@ -102,7 +102,7 @@ final class CommandContainers implements AutoCloseable {
           .ifPresent(name -> keys.put("container_name", name));
     }
     try {
-      host = Optional.of(new HostCommands(file, config, project.name(), engine));
+      host = Optional.of(new HostCommands(file, config, project, engine));
     } catch (IOException e) {
       throw noFolder(e);
     }

@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.file.ComposeLimits;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.harness.stack.ComposeValues;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Nearest;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -222,13 +224,28 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
     return ComposeConfig.of(read(project), active).without(leftOut);
   }
 
+  /** Returns the name of the project that the user's own {@code compose up} starts. */
+  String usersProject() throws EnvironmentException {
+    List<String> command = command("any");
+    command.removeAll(List.of("--project-name", "any"));
+    // Compose 1 prints no name, and a file cannot give it one.
+    Value name = Yaml.parse(toString(), config(command, "")).entries().get("name");
+    return name != null
+        ? name.scalar()
+        : ComposeValues.text(
+                variables(List.of("COMPOSE_PROJECT_NAME")).path("COMPOSE_PROJECT_NAME"))
+            .orElse(String.valueOf(folder().getFileName()))
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9_-]", "");
+  }
+
   /** Returns the folder of the project. */
   Path folder() {
     return files.get(0).toAbsolutePath().normalize().getParent();
   }
 
   /** Names what a plain {@code compose up} would have, and this lacks. */
-  List<String> notes() {
+  public List<String> notes() {
     List<String> notes = new ArrayList<>(unreadOverride().stream().toList());
     if (!leftOut.isEmpty()) {
       notes.add(

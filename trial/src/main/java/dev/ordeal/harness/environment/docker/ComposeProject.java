@@ -18,7 +18,7 @@ public final class ComposeProject {
   static final String NUMBER = "com.docker.compose.container-number";
 
   /** Marks the containers of {@code compose run}. */
-  private static final String ONE_OFF = "com.docker.compose.oneoff";
+  static final String ONE_OFF = "com.docker.compose.oneoff";
 
   private ComposeProject() {}
 

@@ -50,6 +50,9 @@ final class ComposeServices {
   /** The file's services without those of inactive profiles; known once the nodes are counted. */
   private Set<String> active = Set.of();
 
+  /** The services that may fail, as their dependents say. */
+  private List<String> optional = List.of();
+
   /** The number of nodes; empty until Compose has answered. */
   private OptionalInt nodes = OptionalInt.empty();
 
@@ -127,6 +130,7 @@ final class ComposeServices {
     ResolvedCompose resolved = ResolvedCompose.of(compose);
     active = ComposeValues.entries(resolved.tree().path("services")).keySet();
     Stack stack = resolved.stack();
+    optional = stack.optional();
     try {
       return (services.isEmpty() ? stack.names() : services)
           .stream().mapToInt(name -> stack.service(name, compose.toString()).replicas()).sum();
@@ -173,6 +177,9 @@ final class ComposeServices {
               .map(ServicesTarget::jobs)
               .orElse(List.of())) {
         own.awaitEnd(job, target.startLimit(), progress);
+        if (commands.isPresent() && !optional.contains(job) && own.hasFailed(job)) {
+          throw new EnvironmentException("the job " + job + " has failed");
+        }
       }
       return new Borrower(engine, target, plan, progress, hint, commands)
           .borrow(
@@ -219,8 +226,16 @@ final class ComposeServices {
     Stack written = Stack.of(config.root().deepCopy());
     Optional<TestSuite> suite = commands.flatMap(CommandContainers::suite);
     boolean usesHost = suite.filter(TestSuite::usesHost).isPresent();
+    // A proxy that reads labels would send the requests of each copy to both.
+    boolean readsLabels =
+        written.services().stream()
+            .flatMap(each -> each.volumes().stream())
+            .anyMatch(each -> each.hostPath().orElse("").endsWith("docker.sock"));
+    if (usesHost || (suite.isPresent() && readsLabels)) {
+      new UsersCopy(own.client()).refuseIfRunning(written, compose);
+    }
     if (usesHost) {
-      new UsersCopy(own.client()).refuseIfRunning(written, compose.folder());
+      UsersCopy.refuseUsedPorts(written);
     }
     Sharing sharing = new Sharing(shared);
     List<Subnet> ofMachine = Subnet.ofMachine();

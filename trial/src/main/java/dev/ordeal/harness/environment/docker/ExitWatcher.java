@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,13 +20,10 @@ import org.slf4j.LoggerFactory;
 final class ExitWatcher implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ExitWatcher.class);
 
-  private record Exit(String node, boolean isError, String how) {
-    String words() {
-      return node + " exited by itself with " + how;
-    }
-  }
+  private record Exit(String node, String words) {}
 
   private final Map<String, NodeContainer> byContainer = new HashMap<>();
+  private final Map<String, List<String>> crashes = new HashMap<>();
   private final Consumer<String> started;
   private final List<ResultCallback.Adapter<Event>> events;
   private final List<Exit> exits = new CopyOnWriteArrayList<>();
@@ -37,6 +36,17 @@ final class ExitWatcher implements AutoCloseable {
    * @param started called with the node's name whenever a process starts
    */
   ExitWatcher(Machines machines, Map<String, NodeContainer> processes, Consumer<String> started) {
+    this(machines, processes, started, List.of());
+  }
+
+  /** Also counts the crashes of these containers, whether they are nodes or not. */
+  ExitWatcher(
+      Machines machines,
+      Map<String, NodeContainer> processes,
+      Consumer<String> started,
+      List<String> others) {
+    Stream.concat(processes.values().stream().map(NodeContainer::container), others.stream())
+        .forEach(id -> crashes.put(id, new CopyOnWriteArrayList<>()));
     processes.values().forEach(process -> byContainer.put(process.container(), process));
     this.started = started;
     this.events = machines.engines().stream().map(this::watch).toList();
@@ -46,20 +56,18 @@ final class ExitWatcher implements AutoCloseable {
     return engine
         .client()
         .eventsCmd()
-        .withContainerFilter(byContainer.keySet().toArray(String[]::new))
+        .withContainerFilter(crashes.keySet().toArray(String[]::new))
         .withEventTypeFilter(EventType.CONTAINER)
         .withEventFilter("die", "start", "oom")
         .exec(
             new ResultCallback.Adapter<>() {
               @Override
               public void onNext(Event event) {
-                NodeContainer process = byContainer.get(event.getActor().getId());
-                if ("start".equals(event.getAction())) {
-                  started.accept(process.node());
-                } else if ("oom".equals(event.getAction())) {
-                  outOfMemory.add(process.node());
-                } else {
-                  ended(process, event);
+                String id = event.getActor().getId();
+                switch (event.getAction()) {
+                  case "start" -> node(id).map(NodeContainer::node).ifPresent(started);
+                  case "oom" -> outOfMemory.add(id);
+                  default -> ended(engine, id, event.getActor().getAttributes().get("exitCode"));
                 }
               }
 
@@ -74,18 +82,25 @@ final class ExitWatcher implements AutoCloseable {
             });
   }
 
-  private void ended(NodeContainer process, Event event) {
-    Map<String, String> attributes = event.getActor().getAttributes();
-    String memory = outOfMemory.remove(process.node()) ? " (out of memory)" : "";
-    if (!process.exitWasExpected()) {
-      String code = attributes.get("exitCode");
-      Exit exit =
-          new Exit(
-              process.node(),
-              !"0".equals(code),
-              "exit code " + code + memory + ": " + process.logs().lastLine(process.container()));
-      log.warn(exit.words());
-      exits.add(exit);
+  private Optional<NodeContainer> node(String container) {
+    return Optional.ofNullable(byContainer.get(container));
+  }
+
+  private void ended(Engine engine, String container, String code) {
+    String memory = outOfMemory.remove(container) ? " (out of memory)" : "";
+    Optional<NodeContainer> process = node(container);
+    if (process.isPresent() && process.get().exitWasExpected()) {
+      return;
+    }
+    String how =
+        "exit code " + code + memory + ": " + new NodeLogs(engine.client()).lastLine(container);
+    if (!"0".equals(code)) {
+      crashes.get(container).add(how);
+    }
+    if (process.isPresent()) {
+      String exit = process.get().node() + " exited by itself with " + how;
+      log.warn(exit);
+      exits.add(new Exit(process.get().node(), exit));
     }
   }
 
@@ -94,11 +109,8 @@ final class ExitWatcher implements AutoCloseable {
     return exits.stream().map(Exit::words).toList();
   }
 
-  List<String> crashes(String node) {
-    return exits.stream()
-        .filter(exit -> exit.node().equals(node) && exit.isError())
-        .map(Exit::how)
-        .toList();
+  List<String> crashes(String container) {
+    return List.copyOf(crashes.get(container));
   }
 
   int count(String node) {

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.local.HostProcess;
+import dev.ordeal.harness.shell.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,7 @@ import java.util.TreeMap;
  * project.
  */
 final class HostCommands implements AutoCloseable {
-  private final String project;
+  private final OwnProject project;
   private final WorkDirectory directory;
   private final Path folder;
   private final Map<String, String> variables = new TreeMap<>();
@@ -33,7 +34,7 @@ final class HostCommands implements AutoCloseable {
   /**
    * Writes the configuration, which may hold passwords, into a folder that only this user can read.
    */
-  HostCommands(ComposeFile file, ComposeConfig config, String project, EngineEndpoint engine)
+  HostCommands(ComposeFile file, ComposeConfig config, OwnProject project, EngineEndpoint engine)
       throws IOException, EnvironmentException {
     this.project = project;
     // In the cache, since the temporary folder may not allow programs.
@@ -53,18 +54,28 @@ final class HostCommands implements AutoCloseable {
     variables.put(
         "COMPOSE_FILE",
         Files.writeString(folder.resolve("compose.json"), config.root().toString()).toString());
-    variables.put("COMPOSE_PROJECT_NAME", project);
-    variables.put("ORDEAL_PROJECT", project);
-    variables.put("ORDEAL_FOLDER", file.folder().toString());
-    variables.put("ORDEAL_COMPOSE", String.join(" ", ComposeFile.program()));
-    variables.put("ORDEAL_PATH", System.getenv("PATH"));
+    variables.put("COMPOSE_PROJECT_NAME", project.name());
+    Map<String, String> ofScript = new TreeMap<>(variables);
+    ofScript.put("ORDEAL_FOLDER", file.folder().toString());
+    ofScript.put("ORDEAL_COMPOSE", String.join(" ", ComposeFile.program()));
+    ofScript.put("PATH", System.getenv("PATH"));
+    Files.write(
+        folder.resolve("variables"),
+        ofScript.entrySet().stream()
+            .map(each -> "export " + each.getKey() + "=" + Shell.quoted(each.getValue()))
+            .toList());
     variables.put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
   }
 
   Containers.Execution run(List<String> command) {
     try {
+      List<String> earlier = project.oneOffs();
       HostProcess process =
-          new HostProcess(command, variables, folder.resolve(project + "-run-" + started.size()));
+          new HostProcess(
+              command,
+              variables,
+              folder.resolve(project.name() + "-run-" + started.size()),
+              () -> project.removeOneOffsBut(earlier));
       started.add(process);
       return process;
     } catch (IOException e) {

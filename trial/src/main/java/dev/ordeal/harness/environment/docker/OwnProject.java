@@ -128,6 +128,39 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     }
   }
 
+  /** Returns the running containers of {@code compose run}. */
+  List<String> oneOffs() {
+    return client
+        .listContainersCmd()
+        .withLabelFilter(Map.of(ComposeProject.PROJECT, name, ComposeProject.ONE_OFF, "True"))
+        .exec()
+        .stream()
+        .map(Container::getId)
+        .toList();
+  }
+
+  void removeOneOffsBut(List<String> kept) {
+    oneOffs().stream()
+        .filter(id -> !kept.contains(id))
+        .flatMap(
+            id ->
+                DockerCleanup.attempt(
+                    id,
+                    () ->
+                        client
+                            .removeContainerCmd(id)
+                            .withForce(true)
+                            .withRemoveVolumes(true)
+                            .exec())
+                    .stream())
+        .forEach(left -> log.warn("not removed: {}", left));
+  }
+
+  boolean hasFailed(String service) {
+    return ComposeProject.created(client, name, List.of(service)).stream()
+        .anyMatch(each -> each.getContainerInfo().getState().getExitCodeLong() != 0);
+  }
+
   /** Names each service that has failed or is unhealthy, with the end of its log. */
   String failures() {
     StringBuilder words = new StringBuilder();

@@ -7,10 +7,8 @@ import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.PortMapping;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.HostPort;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -24,24 +22,18 @@ final class UsersCopy {
     containers = client.listContainersCmd().withShowAll(true).exec();
   }
 
-  /** Refuses if a container's name, the project or a port leads to something that runs already. */
-  void refuseIfRunning(Stack stack, Path folder) throws EnvironmentException {
+  /** Refuses if a container's name or the project's name leads to something that runs already. */
+  void refuseIfRunning(Stack stack, ComposeFile file) throws EnvironmentException {
     List<String> names =
         stack.services().stream().flatMap(each -> each.text("container_name").stream()).toList();
-    String project =
-        System.getenv()
-            .getOrDefault(
-                "COMPOSE_PROJECT_NAME",
-                String.valueOf(folder.getFileName())
-                    .toLowerCase(Locale.ROOT)
-                    .replaceAll("[^a-z0-9_-]", ""));
+    String project = file.usersProject();
     for (Container each : containers) {
       String its = each.getLabels().getOrDefault(ComposeProject.PROJECT, "");
       boolean isOfProject =
           !its.isEmpty()
               && !OwnProject.isName(its)
               && (its.equals(project)
-                  || folder
+                  || file.folder()
                       .toString()
                       .equals(each.getLabels().get(ComposeProject.PROJECT + ".working_dir")));
       if (!List.of("exited", "created", "dead").contains(each.getState())
@@ -49,6 +41,9 @@ final class UsersCopy {
         throw refusal("your container %s is running".formatted(DockerCleanup.name(each)));
       }
     }
+  }
+
+  static void refuseUsedPorts(Stack stack) throws EnvironmentException {
     for (ComposeService service : stack.services()) {
       for (int port :
           service.ports().stream()
@@ -67,7 +62,7 @@ final class UsersCopy {
   private static EnvironmentException refusal(String what) {
     return EnvironmentException.refusal(
         what
-            + ", and the tests could reach it in place of Ordeal's copy of the stack: stop it first, as with 'docker compose stop'");
+            + ", and the tests could reach it in place of Ordeal's copy of the stack: stop it first, as with 'docker compose stop'. Tests that use a container_name need 'docker compose down', which keeps only data in named volumes");
   }
 
   boolean hasName(String name) {

@@ -81,6 +81,10 @@ final class ComposeUp {
     return target.suite().isPresent();
   }
 
+  void kill(String service) {
+    containers(service).stream().filter(JvmMachine::lives).forEach(each -> each.kill("killed"));
+  }
+
   List<Containers.Status> statuses() {
     return replicas.keySet().stream()
         .map(host -> machines.apply(host).status(serviceOn(host)))
@@ -243,7 +247,8 @@ final class ComposeUp {
   List<String> failures() {
     Stream<String> ended =
         target.layout().others().keySet().stream()
-            .filter(host -> !isOptional(replicas.get(host).service().name()))
+            .filter(
+                host -> !target.stack().optional().contains(replicas.get(host).service().name()))
             .map(machines)
             .filter(JvmMachine::hasCrashed)
             .map(container -> container.endings().get(0) + ". " + container.symptoms());
@@ -259,12 +264,6 @@ final class ComposeUp {
         .filter(node -> !node.isListening())
         .findFirst()
         .map(JvmMachine::symptoms);
-  }
-
-  private boolean isOptional(String service) {
-    return replicas.values().stream()
-        .flatMap(replica -> replica.service().dependencies().stream())
-        .anyMatch(dependency -> dependency.service().equals(service) && !dependency.required());
   }
 
   /** Runs the simulation until the containers have shown their roles. */

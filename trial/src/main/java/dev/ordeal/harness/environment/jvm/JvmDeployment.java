@@ -565,6 +565,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public void killForGood(String service) {
+    compose.orElseThrow().kill(service);
+  }
+
+  @Override
   public String move(String node) {
     return compose.orElseThrow().move(hosts.get(node));
   }

@@ -27,14 +27,18 @@ public final class HostProcess implements Containers.Execution {
   private final Process process;
   private final String tag;
   private final Path output;
+  private final Runnable afterKill;
 
   /**
    * Starts a command in the present folder.
    *
    * @param output a new file, whose name no other command has
+   * @param afterKill ends what it has started elsewhere, such as containers
    */
-  public HostProcess(List<String> command, Map<String, String> variables, Path output)
+  public HostProcess(
+      List<String> command, Map<String, String> variables, Path output, Runnable afterKill)
       throws IOException {
+    this.afterKill = afterKill;
     this.output = output;
     this.tag = output.getFileName().toString();
     // Java would look for the program on its own PATH.
@@ -79,6 +83,7 @@ public final class HostProcess implements Containers.Execution {
   @Override
   public void kill() {
     killAll(List.of(this));
+    afterKill.run();
   }
 
   /** Kills these commands with their children, also those that have outlived their parent. */

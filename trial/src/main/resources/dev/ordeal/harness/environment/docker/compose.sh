@@ -2,9 +2,21 @@
 # Stands first on the PATH of tests on the host, as docker and as docker-compose. It leads Compose to
 # Ordeal's copy of the stack, whatever files and project the tests name: with the user's own file,
 # `run` would mount the user's data.
-PATH=$ORDEAL_PATH
+# Its settings are in a file, since tools such as tox pass on few variables.
+. "${0%/*}/variables"
+subcommand() {
+  while [ $# -gt 1 ]; do
+    case $1 in
+      -c | --context | -H | --host | -l | --log-level | --config | --tlscacert | --tlscert | --tlskey) shift 2 ;;
+      -*) shift ;;
+      *) break ;;
+    esac
+  done
+  echo "${1:-}"
+}
 if [ "${0##*/}" = docker ]; then
-  [ "${1:-}" = compose ] || exec docker "$@"
+  [ "$(subcommand "$@")" = compose ] || exec docker "$@"
+  until [ "$1" = compose ]; do shift; done
   shift
 fi
 while [ $# -gt 1 ]; do
@@ -26,4 +38,4 @@ case ${1:-} in
     ;;
 esac
 unset COMPOSE_PROFILES
-exec $ORDEAL_COMPOSE --project-name "$ORDEAL_PROJECT" --project-directory "$ORDEAL_FOLDER" --file "${0%/*}/compose.json" "$@"
+exec $ORDEAL_COMPOSE --project-name "$COMPOSE_PROJECT_NAME" --project-directory "$ORDEAL_FOLDER" --file "${0%/*}/compose.json" "$@"
