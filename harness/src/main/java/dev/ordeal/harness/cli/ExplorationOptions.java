@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.search.SpaceOptions;
@@ -116,8 +115,7 @@ final class ExplorationOptions {
    */
   ExplorationSpace space(Registry registry, String bug) {
     ExplorationSpace space =
-        chosen(bug, "all")
-            .space(registry, date(), settings.get(ComposeTarget.TESTS), settings::apply);
+        chosen(bug, "all").space(registry, date(), settings.all(), settings::apply);
     return nodes == null ? space : space.withNodes(nodes);
   }
 }

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.target.HostAccess;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +34,7 @@ final class HostOptions {
       throw new CommandLine.UnmatchedArgumentException(spec.commandLine(), tests);
     }
     if (on.map("docker"::equals).orElse(!tests.isEmpty())) {
-      return Optional.of(
-          new HostAccess(
-              tests,
-              Optional.ofNullable(settings.get(ComposeTarget.SETUP)),
-              Optional.ofNullable(share)));
+      return Optional.of(new HostAccess(tests, settings, Optional.ofNullable(share)));
     }
     if (!tests.isEmpty() || share != null) {
       throw new IllegalArgumentException("--share and a command after -- need --on docker");

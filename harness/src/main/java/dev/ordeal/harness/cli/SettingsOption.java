@@ -4,7 +4,6 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** {@code --set}: passes settings to the target or the workload. */
@@ -40,9 +39,5 @@ final class SettingsOption {
 
   boolean isEmpty() {
     return settings.isEmpty();
-  }
-
-  Optional<String> get(String name) {
-    return Optional.ofNullable(settings.get(name));
   }
 }

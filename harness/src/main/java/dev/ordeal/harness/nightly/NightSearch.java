@@ -1,6 +1,5 @@
 package dev.ordeal.harness.nightly;
 
-import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
@@ -118,32 +117,25 @@ record NightSearch(
         .optional("workload")
         .ifPresent(value -> at(value, () -> registry.workload(value.text())));
     try {
+      Map<String, String> settings = new LinkedHashMap<>();
+      fields
+          .optional("set")
+          .ifPresent(
+              set -> set.entries().forEach((key, value) -> settings.put(key, value.scalar())));
       if (isOnDocker()) {
-        Map<String, String> settings = new LinkedHashMap<>();
-        fields
-            .optional("set")
-            .ifPresent(
-                set -> set.entries().forEach((key, value) -> settings.put(key, value.scalar())));
+
         return options.onDocker(
             registry,
             new HostAccess(
                 word("command").map(line -> List.of("sh", "-c", line)).orElse(List.of()),
-                Optional.ofNullable(settings.get(ComposeTarget.SETUP)),
+                settings,
                 word("share")),
             settings);
       }
       if (word("command").or(() -> word("share")).isPresent()) {
         throw new IllegalArgumentException("'command' and 'share' need 'on: docker'");
       }
-      ExplorationSpace space =
-          options.space(
-              registry,
-              word("date"),
-              fields
-                  .optional("set")
-                  .map(set -> set.entries().get(ComposeTarget.TESTS))
-                  .map(Value::scalar),
-              this::withSettings);
+      ExplorationSpace space = options.space(registry, word("date"), settings, this::withSettings);
       return fields
           .optional("nodes")
           .map(value -> at(value, () -> space.withNodes(count(value))))

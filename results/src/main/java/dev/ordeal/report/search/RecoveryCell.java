@@ -14,8 +14,20 @@ import java.util.function.BinaryOperator;
  *
  * @param millis the longest time to recovery
  * @param words the verdict of its worst trial
+ * @param wrongItems how many of the {@code items} of that trial were lost or doubled
  */
-public record RecoveryCell(String service, String fault, State state, long millis, String words) {
+public record RecoveryCell(
+    String service,
+    String fault,
+    State state,
+    long millis,
+    String words,
+    int wrongItems,
+    int items) {
+  public RecoveryCell(String service, String fault, State state, long millis, String words) {
+    this(service, fault, state, millis, words, 0, 0);
+  }
+
   /** From the least to the most telling. */
   public enum State {
     NOT_TRIED,
@@ -26,7 +38,9 @@ public record RecoveryCell(String service, String fault, State state, long milli
     UNTESTED,
     CRASH,
     UNCLEAR,
-    NEVER
+    TWICE,
+    NEVER,
+    LOST
   }
 
   /** Returns the cells of two lists, with the more telling one of each pair. */
@@ -51,6 +65,7 @@ public record RecoveryCell(String service, String fault, State state, long milli
     return switch (state) {
       case RECOVERED -> (millis / 1_000 + 1) + " s";
       case NEVER -> state.name();
+      case LOST, TWICE -> state.name() + " " + wrongItems + " of " + items;
       default -> state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
   }
@@ -59,7 +74,7 @@ public record RecoveryCell(String service, String fault, State state, long milli
   public String tone() {
     return switch (state) {
       case RECOVERED -> "good";
-      case NEVER -> "bad";
+      case NEVER, LOST, TWICE -> "bad";
       case NOT_TRIED, NO_EFFECT -> "plain";
       default -> "doubtful";
     };

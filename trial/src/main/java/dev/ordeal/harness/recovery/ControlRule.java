@@ -53,6 +53,25 @@ public final class ControlRule implements Rule {
                 "The tests passed %s times without any fault.".formatted(passed)));
   }
 
+  /** Without a fault, a lost or doubled item shows only that the commands cannot judge. */
+  public static RecoveryResult withItems(RecoveryResult judged) {
+    String count =
+        "Without any fault, %s of %s items ".formatted(judged.wrongItems(), judged.items());
+    return judged.outcome().isPass()
+        ? judged
+        : RecoveryResult.of(
+            Outcome.UNUSABLE_TESTS,
+            switch (judged.outcome()) {
+              case LOST ->
+                  count
+                      + "were missing: if the list is paged, ask for all of it or use read; if items expire, keep them longer.";
+              case DOUBLED ->
+                  count
+                      + "were listed more often than the first: list each once, or set allow-doubles=true.";
+              default -> judged.words();
+            });
+  }
+
   /** Judges a run with these services stopped. */
   public static RecoveryResult whileDown(Observation run, List<String> stopped) {
     return run.testError().isPresent()

@@ -4,6 +4,7 @@ import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.text.Json;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param runs how often the tests ran from the first fault on, before any restart
  * @param settledMillis the time from the first fault until the result of those runs stopped
  *     changing
+ * @param wrongItems how many of the {@code items} were lost or doubled
  */
 public record RecoveryResult(
     Outcome outcome,
@@ -24,7 +26,9 @@ public record RecoveryResult(
     String cause,
     boolean passedInFault,
     int runs,
-    long settledMillis) {
+    long settledMillis,
+    int wrongItems,
+    int items) {
   static final String FUNCTION = "recover";
 
   /** How the check ended. */
@@ -32,12 +36,18 @@ public record RecoveryResult(
     RECOVERED,
     RECOVERED_AFTER_CRASH,
     BROKEN,
+    LOST,
+    DOUBLED,
     /** The tests keep failing, perhaps only because of what their own interrupted run has left. */
     UNCLEAR,
     /** The tests do not pass reliably even without a fault. */
     UNUSABLE_TESTS,
     /** The tests pass while the stack is down. */
     CANNOT_FAIL;
+
+    public boolean isFailure() {
+      return this == BROKEN || this == LOST || this == DOUBLED;
+    }
 
     public boolean isPass() {
       return this == RECOVERED || this == RECOVERED_AFTER_CRASH;
@@ -51,15 +61,24 @@ public record RecoveryResult(
 
   /** Returns a result without any fault. */
   public static RecoveryResult of(Outcome outcome, String words) {
-    return new RecoveryResult(outcome, 0, words, "", false, 0, 0);
+    return new RecoveryResult(outcome, 0, words, "", false, 0, 0, 0, 0);
+  }
+
+  /** Returns it with a verdict on the items of its trial. */
+  public RecoveryResult withItems(Outcome verdict, String sentence, int wrong, int all) {
+    String kind = verdict.isFailure() ? verdict.name().toLowerCase(Locale.ROOT) + " work" : "";
+    return new RecoveryResult(
+        verdict, millis, sentence, kind, passedInFault, runs, settledMillis, wrong, all);
   }
 
   /**
    * Returns the step that must pass without a fault, before this failure is blamed on the fault.
    */
   public WalkStep.WatchSuite control() {
+    // Writes with an unknown outcome fill a page of the list too.
+
     return new WalkStep.WatchSuite(
-        runs, (settledMillis * 1_000_000 / Watch.LENGTH + 2) * Watch.LENGTH);
+        runs, (settledMillis * 1_000_000 / Watch.LENGTH + 2) * Watch.LENGTH, 2 * items);
   }
 
   /** Returns the result in a history, if its trial got that far. */

@@ -255,6 +255,8 @@ public final class RecoveryRule implements Rule {
             cause,
             faults.passedInFault(),
             (int) allRuns().count(),
-            (first.firstOfStreak().endedNanos() - faults.beganNanos()) / 1_000_000));
+            (first.firstOfStreak().endedNanos() - faults.beganNanos()) / 1_000_000,
+            0,
+            0));
   }
 }

@@ -36,6 +36,8 @@ public final class RecoveryTally {
     State state =
         switch (result.outcome()) {
           case BROKEN -> State.NEVER;
+          case LOST -> State.LOST;
+          case DOUBLED -> State.TWICE;
           case UNCLEAR, UNUSABLE_TESTS, CANNOT_FAIL -> State.UNCLEAR;
           case RECOVERED_AFTER_CRASH -> State.CRASH;
           case RECOVERED -> tookEffect ? State.RECOVERED : State.NO_EFFECT;
@@ -49,6 +51,7 @@ public final class RecoveryTally {
     }
     if (state == State.RECOVERED
         && result.passedInFault()
+        && result.items() == 0
         && place.fault() == ServiceFault.OUTAGE
         && !place.service().hasPeers()) {
       return put(
@@ -58,7 +61,15 @@ public final class RecoveryTally {
               result.millis(),
               "The tests pass while it is down, so its row does not show that it recovers."));
     }
-    return put(cell(place, state, result.millis(), result.words()));
+    return put(
+        new RecoveryCell(
+            place.service().name(),
+            place.fault().words(),
+            state,
+            result.millis(),
+            result.words(),
+            result.wrongItems(),
+            result.items()));
   }
 
   /** Counts a trial that was given up. */

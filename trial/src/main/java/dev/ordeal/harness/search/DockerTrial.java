@@ -182,14 +182,15 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
           lastFailed.get().output(),
           last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS && jobs.isEmpty());
     }
-    List<WalkStep.WatchSuite> controls = results.stream().map(RecoveryResult::control).toList();
+
     return new Ended(
         last,
         tookEffect,
         run,
-        new WalkStep.WatchSuite(
-            controls.stream().mapToInt(WalkStep.WatchSuite::runs).sum(),
-            controls.stream().mapToLong(WalkStep.WatchSuite::nanos).sum()),
+        results.stream()
+            .map(RecoveryResult::control)
+            .reduce(WalkStep.WatchSuite::plus)
+            .orElseThrow(),
         List.copyOf(jobs));
   }
 
@@ -245,6 +246,9 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
       WalkStep step = rest.poll();
       isChecked.set(step instanceof WalkStep.AwaitSuite || step instanceof WalkStep.WatchSuite);
       hasHadFault |= !(step instanceof WalkStep.WatchSuite);
+      if (step != null && !(step instanceof WalkStep.OfSuite)) {
+        guide.working("injecting a fault");
+      }
       return Optional.ofNullable(step);
     };
   }

@@ -81,7 +81,7 @@ public record SpaceOptions(
     Settings limits = new CommandWorkload().settings();
     List<String> names =
         Stream.concat(
-                Stream.of(ComposeTarget.TESTS, ComposeTarget.SETUP, "jobs"),
+                Stream.concat(Stream.of(ComposeTarget.TESTS, "jobs"), HostAccess.SETTINGS.stream()),
                 limits.declared().stream().map(Setting::name))
             .toList();
     for (Map.Entry<String, String> each : settings.entrySet()) {
@@ -107,26 +107,32 @@ public record SpaceOptions(
    * @throws IllegalArgumentException with one line, if a name or value is invalid
    */
   public ExplorationSpace space(Registry registry, UnaryOperator<ExplorationSpace> settings) {
-    return space(registry, Optional.empty(), Optional.empty(), settings);
+    return space(registry, Optional.empty(), Map.of(), settings);
   }
 
   /**
-   * The same, with the date and the tests that the user has chosen, on which the services' roles
+   * The same, with the date and the settings that the user has chosen, on which the services' roles
    * depend.
    */
   public ExplorationSpace space(
       Registry registry,
       Optional<String> date,
-      Optional<String> tests,
+      Map<String, String> given,
       UnaryOperator<ExplorationSpace> settings) {
     Target system = system(registry);
     if (SimEnvironment.runsJavaPrograms(system)) {
       WorkerHost.require();
     }
+    Map<String, Object> judges = new TreeMap<>(given);
+    judges
+        .keySet()
+        .removeIf(name -> !name.equals(ComposeTarget.TESTS) && !HostAccess.SETTINGS.contains(name));
     Target clean =
         TrialSimulator.withRoles(
-            compose.isPresent() && tests.isPresent()
-                ? system.with(Map.of(ComposeTarget.TESTS, tests.get()))
+            compose.isPresent()
+                    && (judges.containsKey(ComposeTarget.TESTS)
+                        || (!judges.isEmpty() && target.equals(TestCommandsTarget.NAME)))
+                ? system.with(judges)
                 : system,
             date.map(day -> Map.<String, Object>of(StartDate.SETTING, day)).orElse(Map.of()));
     String name =

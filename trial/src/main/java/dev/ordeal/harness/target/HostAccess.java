@@ -4,7 +4,9 @@ import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -14,19 +16,24 @@ import java.util.stream.Collectors;
  * <p>This type is internal.
  *
  * @param tests a program and its arguments; none if the tests run in a container
- * @param setup a line for the shell
+ * @param lines for the shell, by the names of their {@link #SETTINGS}
  * @param shared the value of {@code --share}
  */
-public record HostAccess(List<String> tests, Optional<String> setup, Optional<String> shared) {
-  public static final HostAccess NONE =
-      new HostAccess(List.of(), Optional.empty(), Optional.empty());
+public record HostAccess(List<String> tests, Map<String, String> lines, Optional<String> shared) {
+  /** The settings whose value is a command, on this machine or in a service. */
+  public static final List<String> SETTINGS = List.of("setup", "write", "list", "read");
 
-  /** What the settings {@code tests} and {@code setup} have in place of such a command. */
+  public static final HostAccess NONE = new HostAccess(List.of(), Map.of(), Optional.empty());
+
+  /** What a setting has in place of such a command. */
   public static final String ON_HOST = "on-host";
 
-  /** Leaves out a set-up command that runs in a service. */
+  /** Takes any settings, and keeps the commands for this machine. */
   public HostAccess {
-    setup = setup.filter(line -> !isInService(line));
+    lines = new TreeMap<>(lines);
+    lines
+        .entrySet()
+        .removeIf(each -> !SETTINGS.contains(each.getKey()) || isInService(each.getValue()));
   }
 
   /** Returns whether a line has the form {@code SERVICE: COMMAND}. */
@@ -38,7 +45,7 @@ public record HostAccess(List<String> tests, Optional<String> setup, Optional<St
   public String options() {
     List<String> words = new ArrayList<>(List.of("--on", "docker"));
     shared.ifPresent(names -> words.addAll(List.of("--share", names)));
-    setup.ifPresent(line -> words.addAll(List.of("--set", "setup=" + line)));
+    lines.forEach((name, line) -> words.addAll(List.of("--set", name + "=" + line)));
     if (!tests.isEmpty()) {
       words.add("--");
       words.addAll(tests);

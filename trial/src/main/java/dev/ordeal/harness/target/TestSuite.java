@@ -3,6 +3,7 @@ package dev.ordeal.harness.target;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -21,11 +22,20 @@ public record TestSuite(
     Optional<String> ownService,
     boolean isOfHealth,
     String note,
-    Optional<Check> setup) {
+    Optional<Check> setup,
+    Optional<Items> items) {
   public TestSuite(
       List<Check> checks, Optional<String> ownService, boolean isOfHealth, String note) {
-    this(checks, ownService, isOfHealth, note, Optional.empty());
+    this(checks, ownService, isOfHealth, note, Optional.empty(), Optional.empty());
   }
+
+  /**
+   * The commands that hand in the item {@code $ID}, and look for finished ones.
+   *
+   * @param isList whether {@code lookUp} prints all finished items; otherwise it succeeds if {@code
+   *     $ID} is one
+   */
+  public record Items(Check write, Check lookUp, boolean isList) {}
 
   /** A part of the tests. */
   public sealed interface Check {}
@@ -58,17 +68,34 @@ public record TestSuite(
         .anyMatch(check -> check instanceof InService in && in.service().equals(service));
   }
 
-  public TestSuite withSetup(Optional<Check> first) {
-    return new TestSuite(checks, ownService, isOfHealth, note, first);
+  public TestSuite with(Optional<Check> first, Optional<Items> work) {
+    return new TestSuite(checks, ownService, isOfHealth, note, first, work);
+  }
+
+  private Stream<Check> commands() {
+    return Stream.of(
+            checks.stream(),
+            setup.stream(),
+            items.stream().flatMap(each -> Stream.of(each.write(), each.lookUp())))
+        .flatMap(Function.identity());
+  }
+
+  /** Returns whether there are no tests besides handing in an item. */
+  public boolean onlyWrites() {
+    return items.filter(each -> checks.contains(each.write())).isPresent();
   }
 
   public boolean usesHost() {
-    return Stream.concat(checks.stream(), setup.stream()).anyMatch(OnHost.class::isInstance);
+    return commands().anyMatch(OnHost.class::isInstance);
   }
 
   /** Says which command on the host the user must name again. */
   public Optional<String> unnamed() {
     Check missing = new OnHost(List.of());
+    if (items.filter(each -> List.of(each.write(), each.lookUp()).contains(missing)).isPresent()) {
+      return Optional.of(
+          "it handed in or looked for items on the host, and a scenario runs nothing there by itself: give those commands again with --set");
+    }
     if (checks.contains(missing)) {
       return Optional.of(
           "its tests ran on the host, and a scenario runs nothing there by itself: end the command with '-- COMMAND'");

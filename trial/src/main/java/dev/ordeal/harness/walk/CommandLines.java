@@ -21,7 +21,8 @@ public final class CommandLines {
   static final String FAIL = "fail";
 
   private static final Pattern CHECK =
-      Pattern.compile("(await|fail) +tests|watch +tests(?: +(\\d{1,6}) +times +in +(\\S+))?");
+      Pattern.compile(
+          "(await|fail) +tests|watch +tests(?: +(\\d{1,6}) +times +in +(\\S+)(?: +with +(\\d{1,6}) +items)?)?");
 
   private static final Pattern FORM = Pattern.compile("(\\w+) +([^ /]+) +([^/]+)/([^/]+)");
 
@@ -41,7 +42,11 @@ public final class CommandLines {
           + " tests"
           + (watch.equals(WalkStep.WatchSuite.USUAL)
               ? ""
-              : " " + watch.runs() + " times in " + TimeText.of(watch.nanos()));
+              : " "
+                  + watch.runs()
+                  + " times in "
+                  + TimeText.of(watch.nanos())
+                  + (watch.items() == 0 ? "" : " with " + watch.items() + " items"));
     }
     return (step instanceof WalkStep.AwaitSuite ? AWAIT : FAIL) + " tests";
   }
@@ -58,7 +63,10 @@ public final class CommandLines {
     }
     return form.group(2) == null
         ? WalkStep.WatchSuite.USUAL
-        : new WalkStep.WatchSuite(Integer.parseInt(form.group(2)), TimeText.nanos(form.group(3)));
+        : new WalkStep.WatchSuite(
+            Integer.parseInt(form.group(2)),
+            TimeText.nanos(form.group(3)),
+            form.group(4) == null ? 0 : Integer.parseInt(form.group(4)));
   }
 
   static WalkStep read(String line) {

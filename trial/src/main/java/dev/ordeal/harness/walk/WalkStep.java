@@ -191,13 +191,20 @@ public sealed interface WalkStep {
   /** Waits until the stack has recovered from the faults so far. */
   record AwaitSuite() implements OfSuite {}
 
-  /** Runs the tests at least this often and this long. Every run must pass. */
-  record WatchSuite(int runs, long nanos) implements OfSuite {
+  /**
+   * Runs the tests at least this often and this long, beside at least this many items. Every run
+   * must pass.
+   */
+  record WatchSuite(int runs, long nanos, int items) implements OfSuite {
     /** The same watch as after a fault. */
-    public static final WatchSuite USUAL = new WatchSuite(0, 0);
+    public static final WatchSuite USUAL = new WatchSuite(0, 0, 0);
 
     public boolean covers(WatchSuite other) {
-      return runs >= other.runs && nanos >= other.nanos;
+      return runs >= other.runs && nanos >= other.nanos && items >= other.items;
+    }
+
+    public WatchSuite plus(WatchSuite other) {
+      return new WatchSuite(runs + other.runs, nanos + other.nanos, items + other.items);
     }
   }
 

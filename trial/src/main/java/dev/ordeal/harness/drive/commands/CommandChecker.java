@@ -74,7 +74,7 @@ public final class CommandChecker implements Checker {
       case RECOVERED, RECOVERED_AFTER_CRASH ->
           new Verdict.Valid(result.words(), findings, List.of());
       case UNCLEAR, UNUSABLE_TESTS, CANNOT_FAIL -> new Verdict.Unknown(result.words());
-      case BROKEN ->
+      case BROKEN, LOST, DOUBLED ->
           new Verdict.Invalid(
               result.words(),
               findings,
@@ -83,7 +83,8 @@ public final class CommandChecker implements Checker {
                   result.cause(),
                   result.words(),
                   calls(history, TestCommandsTarget.RUN)
-                      .filter(call -> call.outcome() == Call.Outcome.FAIL)
+                      .filter(
+                          call -> call.outcome() == Call.Outcome.FAIL && result.wrongItems() == 0)
                       .reduce((earlier, later) -> later)
                       .stream()
                       .map(call -> new Anomaly.Involved("failed", call))

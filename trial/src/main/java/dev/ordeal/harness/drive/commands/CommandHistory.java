@@ -11,6 +11,7 @@ import dev.ordeal.report.secret.Secrets;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /** Writes the history that a {@link CommandChecker} reads. */
 final class CommandHistory {
@@ -69,6 +70,22 @@ final class CommandHistory {
         error.orElse(null));
   }
 
+  /**
+   * Records the start of a write, and returns what records its end. One that is not accepted may
+   * still take effect.
+   */
+  Consumer<Optional<String>> beginWrite(int id, String place) {
+    Operation write = new Operation("write", null, (long) id);
+    int process = invoke(write, place);
+    return error ->
+        complete(
+            process,
+            error.isEmpty() ? EventType.OK : EventType.INFO,
+            write,
+            place,
+            error.orElse(null));
+  }
+
   void killed(Begun begun, String why) {
     end(begun, EventType.INFO, null, why);
   }
@@ -90,10 +107,7 @@ final class CommandHistory {
   }
 
   void recovered(RecoveryResult result) {
-    note(
-        result.asOperation(),
-        result.outcome() == RecoveryResult.Outcome.BROKEN ? EventType.FAIL : EventType.OK,
-        null);
+    note(result.asOperation(), result.outcome().isFailure() ? EventType.FAIL : EventType.OK, null);
   }
 
   void reached(SortedMap<String, Boolean> reached) {

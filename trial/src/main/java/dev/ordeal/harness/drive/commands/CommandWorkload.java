@@ -35,8 +35,12 @@ public record CommandWorkload(Settings settings) implements Unlisted {
           Duration.ofMinutes(3),
           "How soon after the last fault ordinary tests must pass again");
 
+  static final Setting<Boolean> DOUBLES =
+      new Setting<>(
+          "allow-doubles", ValueType.flag(), false, "Whether an item may be finished twice");
+
   public CommandWorkload() {
-    this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT));
+    this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT, DOUBLES));
   }
 
   @Override

@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ final class RecoveryCheck implements OwnTests {
   private CommandHistory history;
   private SuiteRunner tests;
   private ServiceExits exits;
+  private Optional<ItemClients> items;
   private Optional<Baseline> baseline = Optional.empty();
   private RecoveryListener listener;
   private long lastRunNanos;
@@ -73,11 +75,17 @@ final class RecoveryCheck implements OwnTests {
     history = new CommandHistory(trial.recorder());
     listener = walk.orElse(null) instanceof RecoveryListener own ? own : RecoveryListener.NONE;
     exits = new ServiceExits((Containers) trial.deployment());
+    items = suite.items().map(commands -> new ItemClients(trial, history, commands, settings));
     if (suite.setup().isEmpty()) {
       start(walk);
       return;
     }
-    tests = new SuiteRunner(trial, history, List.of(suite.setup().get())).once();
+    tests =
+        new SuiteRunner(
+            trial.scheduler(),
+            history,
+            PlacedCheck.of(trial, suite.setup().get()).subList(0, 1),
+            OptionalInt::empty);
     follow(
         new SetupRule(now(), settings.get(CommandWorkload.SETUP_LIMIT)),
         result -> {
@@ -90,7 +98,17 @@ final class RecoveryCheck implements OwnTests {
   }
 
   private void start(Optional<Walk> walk) {
-    tests = new SuiteRunner(trial, history, suite.checks());
+    tests =
+        new SuiteRunner(
+            trial.scheduler(),
+            history,
+            suite.checks().stream()
+                .flatMap(check -> PlacedCheck.of(trial, check).stream())
+                .toList(),
+            () ->
+                suite.onlyWrites()
+                    ? OptionalInt.of(items.orElseThrow().newId())
+                    : OptionalInt.empty());
     follow(
         new StartRule(now(), settings.get(CommandWorkload.SETUP_LIMIT)),
         result -> started(result, walk));
@@ -101,7 +119,9 @@ final class RecoveryCheck implements OwnTests {
       baseline = Optional.of(new Baseline(lastRunNanos, exits.watchRunning()));
       soundNanos = now();
       listener.started(baseline.get());
-      driver.beginFaults(walk);
+      Runnable faults = () -> amidWrites(() -> driver.beginFaults(walk));
+      items.ifPresentOrElse(
+          clients -> clients.learn(unfit -> unfit.ifPresentOrElse(this::endUnfit, faults)), faults);
     } else {
       end(result);
     }
@@ -122,15 +142,41 @@ final class RecoveryCheck implements OwnTests {
         then.run();
       }
     } else if (step instanceof WalkStep.WatchSuite watch) {
-      follow(new ControlRule(baseline.orElseThrow(), watch, now()), result -> goOn(result, then));
+      watch(watch, result -> goOn(result, then));
     } else if (step instanceof WalkStep.AwaitSuite) {
-      tests.whenIdle(() -> follow(recovery(List.of()), result -> goOn(result, then)));
+      awaitRecovery(List.of(), result -> goOn(result, then));
     } else if (hasNewFaults()) {
-      tests.whenIdle(
-          () -> follow(recovery(suspects()), result -> goOn(result, this::runWhileDown)));
+      awaitRecovery(suspects(), result -> goOn(result, this::runWhileDown));
     } else {
       runWhileDown();
     }
+  }
+
+  private void amidWrites(Runnable then) {
+    items.ifPresentOrElse(clients -> clients.start(then), then);
+  }
+
+  private void awaitRecovery(List<String> suspects, Consumer<RecoveryResult> then) {
+    tests.whenIdle(() -> follow(recovery(suspects), result -> judgeItems(result, then)));
+  }
+
+  private void watch(WalkStep.WatchSuite step, Consumer<RecoveryResult> then) {
+    items.ifPresent(clients -> clients.writeAtLeast(step.items()));
+    follow(
+        new ControlRule(baseline.orElseThrow(), step, now()),
+        result -> judgeItems(result, judged -> then.accept(ControlRule.withItems(judged))));
+  }
+
+  private void judgeItems(RecoveryResult result, Consumer<RecoveryResult> then) {
+    if (items.isPresent() && result.outcome().isPass()) {
+      items.get().judge(result, then);
+    } else {
+      then.accept(result);
+    }
+  }
+
+  private void endUnfit(String why) {
+    end(RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, why));
   }
 
   private void ranInFault(Observation run) {
@@ -152,7 +198,7 @@ final class RecoveryCheck implements OwnTests {
     soundSteps = driver.taken().size();
     runsInFaults.clear();
     passedInFault = false;
-    then.run();
+    amidWrites(then);
   }
 
   /**
@@ -168,7 +214,8 @@ final class RecoveryCheck implements OwnTests {
             .distinct()
             .toList();
     List<String> others = running.stream().filter(each -> !suite.runsIn(each)).toList();
-    List<String> stopped = others.isEmpty() || suite.isOfHealth() ? running : others;
+    List<String> stopped =
+        others.isEmpty() || suite.isOfHealth() || suite.onlyWrites() ? running : others;
     stopped.forEach(containers::killForGood);
     trial
         .scheduler()
@@ -184,12 +231,12 @@ final class RecoveryCheck implements OwnTests {
   @Override
   public void conclude() {
     if (hasNewFaults()) {
-      tests.whenIdle(() -> follow(recovery(suspects()), this::end));
+      awaitRecovery(suspects(), this::end);
     } else if (checked.isPresent() && newSteps().isEmpty()) {
       history.recovered(checked.get());
       driver.endTrial();
     } else {
-      follow(new ControlRule(baseline.orElseThrow(), WalkStep.WatchSuite.USUAL, now()), this::end);
+      watch(WalkStep.WatchSuite.USUAL, this::end);
     }
   }
 

@@ -2,10 +2,14 @@ package dev.ordeal.harness.environment.compose;
 
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.target.ChosenImage;
+import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +35,14 @@ final class ComposeSettings {
           "Tests that judge recovery: SERVICE, 'SERVICE: COMMAND' or " + SuiteChoice.HEALTH_CHECKS);
   static final Setting<String> SETUP =
       text(
-          ComposeTarget.SETUP,
+          "setup",
           "COMMAND",
           "Runs once after each fresh start: 'SERVICE: COMMAND', or with Docker a command on this machine");
+  static final Setting<String> WRITE =
+      text("write", "COMMAND", "Hands in the item $ID, and exits with 0 if it is accepted");
+  static final Setting<String> LIST = text("list", "COMMAND", "Prints the finished items");
+  static final Setting<String> READ =
+      text("read", "COMMAND", "Succeeds if the item $ID is finished");
   static final Setting<Boolean> ON_DOCKER =
       new Setting<>(
           ComposeTarget.ON_DOCKER,
@@ -53,6 +62,9 @@ final class ComposeSettings {
           JOBS,
           TESTS,
           SETUP,
+          WRITE,
+          LIST,
+          READ,
           ON_DOCKER,
           ChosenImage.SETTING,
           UpgradableTarget.UPGRADE_TO,
@@ -69,6 +81,10 @@ final class ComposeSettings {
     return Optional.of(own.get(setting)).filter(value -> !value.equals(setting.standard()));
   }
 
+  static boolean hasCommands(Settings own) {
+    return !Collections.disjoint(own.changes().keySet(), HostAccess.SETTINGS);
+  }
+
   static List<String> names(Settings own, Setting<String> setting) {
     return given(own, setting).stream()
         .flatMap(names -> Stream.of(names.split(" *, *", -1)))
@@ -77,19 +93,33 @@ final class ComposeSettings {
   }
 
   /**
-   * Returns both kinds of settings as one. Ours hide those of the clients that have the same name.
+   * Returns both kinds of settings as one. Ours hide those of the clients that have the same name,
+   * so the commands, whose names are common, exist only without clients.
    */
-  static Settings merged(Settings own, Settings ofClients) {
+  static Settings merged(Settings own, Target clients) {
+    Settings ofClients = clients.settings();
+    List<Setting<?>> ours =
+        own.declared().stream()
+            .filter(
+                setting ->
+                    TestCommandsTarget.isIn(clients)
+                        || !HostAccess.SETTINGS.contains(setting.name()))
+            .toList();
     Stream<Setting<?>> visible =
-        ofClients.declared().stream().filter(setting -> NONE.find(setting.name()).isEmpty());
-    Settings all =
-        Settings.of(Stream.concat(visible, own.declared().stream()).toArray(Setting<?>[]::new));
+        ofClients.declared().stream().filter(setting -> !isOwn(ofClients, setting.name()));
+    Settings all = Settings.of(Stream.concat(visible, ours.stream()).toArray(Setting<?>[]::new));
     return all.with(ofClients(ofClients)).with(own.changes());
+  }
+
+  private static boolean isOwn(Settings among, String name) {
+    return HostAccess.SETTINGS.contains(name)
+        ? among.find(name).equals(NONE.find(name))
+        : NONE.find(name).isPresent();
   }
 
   static Settings own(Settings merged) {
     Map<String, Object> own = new LinkedHashMap<>(merged.changes());
-    own.keySet().removeIf(name -> NONE.find(name).isEmpty());
+    own.keySet().removeIf(name -> !isOwn(merged, name));
     return NONE.with(own);
   }
 
@@ -97,9 +127,7 @@ final class ComposeSettings {
     Map<String, Object> theirs = new LinkedHashMap<>(merged.toJson());
     theirs
         .keySet()
-        .removeIf(
-            name ->
-                NONE.find(name).isPresent() || !merged.isGiven(merged.find(name).orElseThrow()));
+        .removeIf(name -> isOwn(merged, name) || !merged.isGiven(merged.find(name).orElseThrow()));
     return theirs;
   }
 }

@@ -62,8 +62,6 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   /** The setting that names the {@link TestSuite}. It decides which services are nodes. */
   public static final String TESTS = "tests";
 
-  public static final String SETUP = "setup";
-
   /** The setting that says that nothing was prepared for the simulator. */
   public static final String ON_DOCKER = "on-docker";
 
@@ -94,22 +92,12 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     layout = ComposeLayout.of(stack, given);
     suite =
         ComposeSettings.given(given, ComposeSettings.TESTS)
-            .map(value -> suiteChoice().read(value, layout.jobs()))
-            .map(
-                tests ->
-                    tests.withSetup(
-                        ComposeSettings.given(given, ComposeSettings.SETUP)
-                            .map(line -> suiteChoice().setup(line, tests, layout.jobs()))));
+            .map(any -> suiteChoice().read(given, layout.jobs()));
     if (simulated.isPresent() && suite.filter(TestSuite::usesHost).isPresent()) {
       throw new IllegalArgumentException(
           "a command on this machine cannot reach a simulated stack: write 'SERVICE: COMMAND', or add --on docker");
     }
-    if (suite.isEmpty()
-        && ComposeSettings.given(given, ComposeSettings.SETUP).isPresent()
-        && !TestCommandsTarget.isIn(clients)) {
-      throw new IllegalArgumentException(
-          "setup prepares a stack for its tests: leave out --target");
-    }
+
     if (suite.isPresent() && !TestCommandsTarget.isIn(clients)) {
       throw new IllegalArgumentException(
           "tests take the place of a target's clients: leave out --target");
@@ -147,7 +135,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     return settings.containsKey(files) && target.settings().find(files).isEmpty()
         ? create(
             target,
-            ComposeSettings.merged(ComposeSettings.NONE, target.settings()).with(settings),
+            ComposeSettings.merged(ComposeSettings.NONE, target).with(settings),
             HostAccess.NONE)
         : target.with(settings);
   }
@@ -193,11 +181,9 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
           "target " + clients.name() + " has no client for the services of a Compose file");
     }
     Map<String, Object> ofClients = ComposeSettings.ofClients(merged);
-    Settings own =
-        ComposeSettings.own(
-            host.setup().isPresent()
-                ? merged.with(ComposeSettings.SETUP, HostAccess.ON_HOST)
-                : merged);
+    Map<String, Object> onHost = new TreeMap<>(host.lines());
+    onHost.replaceAll((name, line) -> HostAccess.ON_HOST);
+    Settings own = ComposeSettings.own(merged).with(onHost);
     return new ComposeTarget(
         ofClients.isEmpty() ? clients : clients.with(ofClients),
         ComposeSettings.given(own, ComposeSettings.TESTS)
@@ -213,8 +199,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   @Override
   public Settings settings() {
-    return ComposeSettings.merged(
-        simulated.map(SimulatedStack::recorded).orElse(given), clients.settings());
+    return ComposeSettings.merged(simulated.map(SimulatedStack::recorded).orElse(given), clients);
   }
 
   @Override

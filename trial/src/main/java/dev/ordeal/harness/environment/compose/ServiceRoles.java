@@ -38,9 +38,12 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
     if (TestCommandsTarget.isIn(target)
         && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()
         && target.suite().isEmpty()
-        && TestServices.in(target.stack(), target.simulation()::image).isEmpty()) {
+        && (ComposeSettings.hasCommands(target.settings())
+            || TestServices.in(target.stack(), target.simulation()::image).isEmpty())) {
       return decide(
-          (ComposeTarget) target.with(Map.of(ComposeTarget.TESTS, target.suiteChoice().guess())),
+          (ComposeTarget)
+              target.with(
+                  Map.of(ComposeTarget.TESTS, target.suiteChoice().guess(target.settings()))),
           date,
           survey);
     }
@@ -57,7 +60,9 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
   private static Target byNames(ComposeTarget target) {
     if (target.suite().isEmpty()) {
       return byNames(
-          (ComposeTarget) target.with(Map.of(ComposeTarget.TESTS, target.suiteChoice().guess())));
+          (ComposeTarget)
+              target.with(
+                  Map.of(ComposeTarget.TESTS, target.suiteChoice().guess(target.settings()))));
     }
     if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isPresent()) {
       return target;

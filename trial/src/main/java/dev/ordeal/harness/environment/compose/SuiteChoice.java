@@ -8,6 +8,8 @@ import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,18 +21,24 @@ record SuiteChoice(
     ComposeFile file, Stack stack, Function<String, ImageConfig> images, HostAccess host) {
   static final String HEALTH_CHECKS = "health-checks";
 
+  /** In place of tests, the command {@code write} must succeed. */
+  private static final String WRITES = "accepted-writes";
+
   /**
    * Returns the value of the setting for a file without test commands.
    *
    * @throws IllegalArgumentException with one line, if the user must choose
    */
-  String guess() {
+  String guess(Settings given) {
     List<String> active = stack.tests();
     List<String> found = active.isEmpty() ? ofAllProfiles(file).tests() : active;
     if (found.size() > 1) {
       throw new IllegalArgumentException(
           "the services %s all look like tests: choose one, as in --set tests=%s"
               .formatted(String.join(", ", found), found.get(0)));
+    }
+    if (found.isEmpty() && ComposeSettings.given(given, ComposeSettings.WRITE).isPresent()) {
+      return WRITES;
     }
     if (found.isEmpty() && healthChecks(stack.services().stream()).isEmpty()) {
       throw new NoTestsException(
@@ -46,8 +54,7 @@ record SuiteChoice(
   /** Returns the files, with the service of the setting turned on if its profile is off. */
   static String filesFor(String value, String files, Stack stack) {
     String name = value.split(":", 2)[0].strip();
-    return value.equals(HEALTH_CHECKS)
-            || value.equals(HostAccess.ON_HOST)
+    return List.of(HEALTH_CHECKS, WRITES, HostAccess.ON_HOST).contains(value)
             || stack.names().contains(name)
         ? files
         : ComposeFile.parse(files).with(name).toString();
@@ -69,7 +76,7 @@ record SuiteChoice(
    *
    * @param jobs the services that end before a trial begins
    */
-  TestSuite read(String value, List<String> jobs) {
+  private TestSuite read(String value, List<String> jobs) {
     if (value.equals(HostAccess.ON_HOST)) {
       return new TestSuite(
           List.of(new TestSuite.OnHost(host.tests())),
@@ -116,20 +123,60 @@ record SuiteChoice(
             .formatted(parts.length == 2 ? "your command in" : "the command of", name));
   }
 
-  /** Reads the setting {@code setup}. */
-  TestSuite.Check setup(String value, TestSuite suite, List<String> jobs) {
+  /** Reads all settings that say how the stack is judged. */
+  TestSuite read(Settings given, List<String> jobs) {
+    String value = given.get(ComposeSettings.TESTS);
+    Optional<TestSuite> tests =
+        value.equals(WRITES) ? Optional.empty() : Optional.of(read(value, jobs));
+    List<String> stopped =
+        Stream.concat(
+                jobs.stream(),
+                stack.tests().stream()
+                    .filter(name -> tests.filter(suite -> suite.runsIn(name)).isEmpty()))
+            .toList();
+    Function<Setting<String>, Optional<TestSuite.Check>> command =
+        setting ->
+            ComposeSettings.given(given, setting)
+                .map(line -> command(setting.name(), line, stopped));
+    Optional<TestSuite.Check> write = command.apply(ComposeSettings.WRITE);
+    List<TestSuite.Check> lookUps =
+        Stream.of(ComposeSettings.LIST, ComposeSettings.READ)
+            .flatMap(each -> command.apply(each).stream())
+            .toList();
+    if (lookUps.size() != (write.isPresent() ? 1 : 0) || (tests.isEmpty() && write.isEmpty())) {
+      throw new IllegalArgumentException(
+          "to look for lost work, set write, and either list or read");
+    }
+    return tests
+        .orElseGet(
+            () ->
+                new TestSuite(
+                    List.of(write.orElseThrow()),
+                    Optional.empty(),
+                    false,
+                    "there are no tests, so the stack counts as recovered once it accepts items again"))
+        .with(
+            command.apply(ComposeSettings.SETUP),
+            write.map(
+                each ->
+                    new TestSuite.Items(
+                        each, lookUps.get(0), command.apply(ComposeSettings.LIST).isPresent())));
+  }
+
+  private TestSuite.Check command(String setting, String value, List<String> stopped) {
     if (!HostAccess.isInService(value)) {
       return new TestSuite.OnHost(
-          host.setup().map(line -> List.of("sh", "-c", line)).orElse(List.of()));
+          Optional.ofNullable(host.lines().get(setting))
+              .map(line -> List.of("sh", "-c", line))
+              .orElse(List.of()));
     }
     String[] parts = value.split(":", 2);
-    String name = stack.service(parts[0].strip(), "setup").name();
-    if (parts[1].isBlank()
-        || jobs.contains(name)
-        || (stack.tests().contains(name) && !suite.runsIn(name))) {
+    String name = stack.service(parts[0].strip(), setting).name();
+    if (parts[1].isBlank() || stopped.contains(name)) {
       throw new IllegalArgumentException(
-          "setup: expected 'SERVICE: COMMAND' with a service that keeps running, found '%s'"
-              .formatted(Secrets.masked(value)));
+          setting
+              + ": expected 'SERVICE: COMMAND' with a service that keeps running, found '%s'"
+                  .formatted(Secrets.masked(value)));
     }
     return new TestSuite.Command(name, List.of("sh", "-c", parts[1].strip()));
   }

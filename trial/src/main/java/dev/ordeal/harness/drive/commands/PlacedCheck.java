@@ -1,0 +1,134 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.workload.settings.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** A check in one container, or on the host. */
+record PlacedCheck(
+    RunningTrial trial,
+    String name,
+    Optional<Containers.Container> container,
+    TestSuite.Check check) {
+  private static final int LINES_OF_ERROR = 3;
+  private static final int ERROR_CHARS = 300;
+
+  /** How it ended. The output may hold secrets. */
+  record Ended(String output, Optional<String> problem) {
+    String shown() {
+      return Secrets.masked(output).strip();
+    }
+
+    Optional<String> error() {
+      return problem.map(words -> words + lastLines(shown()));
+    }
+  }
+
+  /** Returns the check for each replica of its service. */
+  static List<PlacedCheck> of(RunningTrial trial, TestSuite.Check check) {
+    if (!(check instanceof TestSuite.InService in)) {
+      return List.of(new PlacedCheck(trial, "host", Optional.empty(), check));
+    }
+    return new TestContainers((Containers) trial.deployment())
+        .byName().entrySet().stream()
+            .filter(each -> each.getValue().service().equals(in.service()))
+            .map(each -> new PlacedCheck(trial, each.getKey(), Optional.of(each.getValue()), check))
+            .toList();
+  }
+
+  /**
+   * Runs it, and kills a command that exceeds the limit.
+   *
+   * @param id the value of {@code $ID}, for a command whose last word is a line for the shell
+   */
+  void run(OptionalInt id, Duration limit, Consumer<Ended> then) {
+    if (check instanceof TestSuite.OpenPort open) {
+      Optional<String> problem =
+          open.ports().stream().anyMatch(container.orElseThrow()::listens)
+              ? Optional.empty()
+              : Optional.of(
+                  name
+                      + " does not listen on port "
+                      + open.ports().stream()
+                          .map(String::valueOf)
+                          .collect(Collectors.joining(" or ")));
+      trial.scheduler().execute(() -> then.accept(new Ended("", problem)));
+      return;
+    }
+    List<String> words =
+        new ArrayList<>(
+            check instanceof TestSuite.OnHost host
+                ? host.words()
+                : ((TestSuite.Command) check).words());
+    id.ifPresent(
+        number -> words.add("export ID=" + number + "; " + words.remove(words.size() - 1)));
+    await(
+        container.isPresent()
+            ? container.get().run(words)
+            : ((Containers) trial.deployment()).runOnHost(words),
+        limit,
+        then);
+  }
+
+  private void await(Containers.Execution execution, Duration limit, Consumer<Ended> then) {
+    Scheduler scheduler = trial.scheduler();
+    String subject = "the command " + (container.isPresent() ? "in " + name : "on the host") + " ";
+    AtomicBoolean isKilled = new AtomicBoolean();
+    // A command in a paused container does not end when it is killed, so the timer ends the run.
+    Scheduler.Timer timer =
+        scheduler.schedule(
+            scheduler.now() + limit.toNanos(),
+            () -> {
+              isKilled.set(true);
+              execution.kill();
+              then.accept(
+                  new Ended(
+                      execution.outputSoFar(),
+                      Optional.of(subject + "did not end within " + Durations.text(limit))));
+            });
+    execution
+        .exit()
+        .whenComplete(
+            (exit, failure) ->
+                scheduler.execute(
+                    () -> {
+                      if (isKilled.get()) {
+                        return;
+                      }
+                      timer.cancel();
+                      if (failure != null) {
+                        throw new IllegalStateException(
+                            "the tests could not be run: " + failure.getMessage(), failure);
+                      }
+                      then.accept(new Ended(exit.output(), problem(exit).map(subject::concat)));
+                    }));
+  }
+
+  private static Optional<String> problem(Containers.Exit exit) {
+    if (exit.code().isEmpty()) {
+      return Optional.of("found its container stopped");
+    }
+    return Optional.of(exit.code().getAsInt())
+        .filter(code -> code != 0)
+        .map(code -> "exited with code " + code);
+  }
+
+  private static String lastLines(String output) {
+    List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
+    String text =
+        String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES_OF_ERROR), lines.size()))
+            .replaceAll("[\\s\\p{Cntrl}]+", " ");
+    return text.isEmpty() ? "" : ": " + text.substring(Math.max(0, text.length() - ERROR_CHARS));
+  }
+}

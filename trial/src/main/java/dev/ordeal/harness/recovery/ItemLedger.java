@@ -1,0 +1,102 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The items that were handed in around one fault, and how often each was found finished afterwards.
+ */
+public final class ItemLedger {
+  /** Ids have nine digits, so they fit an integer column, and need no quotes in any format. */
+  public static final int FIRST_ID = 731_400_001;
+
+  private static final Pattern ID = Pattern.compile("(?<!\\d)\\d{9}(?!\\d)");
+
+  /** When each accepted item was accepted. */
+  private final SortedMap<Integer, Long> accepted = new TreeMap<>();
+
+  private final SortedMap<Integer, Integer> found = new TreeMap<>();
+
+  /** Notes an item before its outcome is known. Unless it is accepted, it may be missing. */
+  public void written(int id) {
+    found.put(id, 0);
+  }
+
+  public void accepted(int id, long nanos) {
+    accepted.put(id, nanos);
+  }
+
+  public int size() {
+    return found.size();
+  }
+
+  /** Reads a list. An item that was found once stays found, since it may expire. */
+  public void listed(String output) {
+    ID.matcher(output)
+        .results()
+        .map(id -> Integer.valueOf(id.group()))
+        .filter(found::containsKey)
+        .collect(Collectors.toMap(id -> id, id -> 1, Integer::sum))
+        .forEach((id, times) -> found.merge(id, times, Math::max));
+  }
+
+  public List<Integer> missing() {
+    return accepted.keySet().stream().filter(id -> found.get(id) == 0).toList();
+  }
+
+  /** Returns how often a list names an item at most. */
+  public int mentions() {
+    return found.values().stream().max(Integer::compare).orElse(0);
+  }
+
+  /**
+   * Adds the fate of the items to a result that has passed.
+   *
+   * @param usualMentions how often a list names an item that is finished once; empty if doubles are
+   *     allowed
+   * @param waitedNanos how long the missing items were awaited
+   */
+  public RecoveryResult judge(RecoveryResult passed, OptionalInt usualMentions, long waitedNanos) {
+    List<Integer> lost = missing();
+    List<Integer> doubled =
+        found.keySet().stream()
+            .filter(
+                id -> usualMentions.isPresent() && found.get(id) >= 2 * usualMentions.getAsInt())
+            .toList();
+    if (!lost.isEmpty()) {
+      return passed.withItems(
+          Outcome.LOST,
+          "Lost work: %s of %s accepted items did not finish within %s s, such as %s, which was accepted at %s."
+              .formatted(
+                  lost.size(),
+                  accepted.size(),
+                  waitedNanos / Watch.SECOND,
+                  lost.get(0),
+                  Phrases.seconds(accepted.get(lost.get(0)))),
+          lost.size(),
+          accepted.size());
+    }
+    if (!doubled.isEmpty()) {
+      int finished = (int) found.values().stream().filter(times -> times > 0).count();
+      return passed.withItems(
+          Outcome.DOUBLED,
+          "Doubled work: %s of %s items finished more than once, such as %s. If that is allowed, set allow-doubles=true."
+              .formatted(doubled.size(), finished, doubled.get(0)),
+          doubled.size(),
+          finished);
+    }
+    return accepted.isEmpty()
+        ? passed.withItems(Outcome.UNCLEAR, "The command write did not succeed even once.", 0, 0)
+        : passed.withItems(
+            passed.outcome(),
+            passed.words() + " All %s accepted items were finished.".formatted(accepted.size()),
+            0,
+            accepted.size());
+  }
+}

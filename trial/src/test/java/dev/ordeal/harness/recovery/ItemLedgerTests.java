@@ -1,0 +1,47 @@
+package dev.ordeal.harness.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class ItemLedgerTests {
+  private static final RecoveryResult PASSED = RecoveryResult.of(Outcome.RECOVERED, "");
+
+  @Test
+  void only_accepted_items_can_be_lost_and_any_can_be_doubled_in_any_format() {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int round = 0; round < 500; round++) {
+      List<String> formats =
+          List.of(
+              "%s\n",
+              "{\"id\":%s,\"url\":\"/orders/%<s\"},", "<li>o-%s, %<s.txt, x%<sy, 1%<s</li>");
+      int mentions = 1 + random.nextInt(formats.size());
+      ItemLedger ledger = new ItemLedger();
+      StringBuilder list = new StringBuilder();
+      int lost = 0;
+      int doubled = 0;
+      for (int id = ItemLedger.FIRST_ID; id < ItemLedger.FIRST_ID + 8; id++) {
+        int times = random.nextInt(5) == 0 ? random.nextInt(3) : 1;
+        ledger.written(id);
+        if (id % 2 == 0) {
+          ledger.accepted(id, 0);
+          lost += times == 0 ? 1 : 0;
+        }
+        doubled += times == 2 ? 1 : 0;
+        list.append(formats.get(mentions - 1).formatted(id).repeat(times));
+      }
+      List.of(list.toString(), list.toString(), "all have expired").forEach(ledger::listed);
+
+      RecoveryResult result = ledger.judge(PASSED, OptionalInt.of(mentions), 0);
+
+      assertThat(result.outcome())
+          .isEqualTo(lost > 0 ? Outcome.LOST : doubled > 0 ? Outcome.DOUBLED : Outcome.RECOVERED);
+      assertThat(result.wrongItems()).isEqualTo(lost > 0 ? lost : doubled);
+      assertThat(ledger.judge(PASSED, OptionalInt.empty(), 0).wrongItems()).isEqualTo(lost);
+    }
+  }
+}
