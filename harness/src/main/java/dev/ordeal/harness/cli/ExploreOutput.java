@@ -220,7 +220,6 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
         kept.directory(),
         command);
     if (shrunk.isMinimal()
-        && !RecoveryStrategy.isMinimal(space, finding.path())
         && shrunk.scenario().plan().environment().settings().containsKey("shortcuts")) {
       say("with this seed it also needs shortcuts=true, which slows threads that poll");
     }

@@ -6,6 +6,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -272,9 +273,10 @@ public final class FailureStore {
     Stored whole = stored.get(path);
     int threads = path.walks() ? 1 : SimEnvironment.threads(space.target());
     try {
-      if (RecoveryStrategy.isMinimal(space, path) && whole.outcome().run().isPresent()) {
-        Shrinker.Shrunk cell =
-            new Shrinker.Shrunk(whole.outcome().scenario(), whole.outcome(), true);
+      if (RecoveryStrategy.isMinimal(space, path)
+          && whole.outcome().run().isPresent()
+          && whole.outcome().failure().isPresent()) {
+        Shrinker.Shrunk cell = withoutShortcuts(whole.outcome(), quick);
         write(path, cell, "Found by exploration.");
         return new Kept(whole.run().path(), Optional.of(cell.scenario()), Optional.of(cell));
       }
@@ -300,6 +302,27 @@ public final class FailureStore {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
+  }
+
+  /** A shortcut could hide a later fix, such as a health check that restarts its service. */
+  private static Shrinker.Shrunk withoutShortcuts(RunOutcome failed, TrialSimulator simulator)
+      throws TrialException {
+    Scenario whole = failed.scenario();
+    Scenario plain =
+        whole.with(
+            whole
+                .plan()
+                .with(
+                    whole
+                        .plan()
+                        .environment()
+                        .with(
+                            Map.of(
+                                WorldSettings.SHORTCUTS, false, ProgramWorld.KEPT_DISKS, false))));
+    RunOutcome again = RunOutcome.of(plain.plan(), RunOutcome.Runner.of(plain, simulator));
+    return again.shows(failed.failure().orElseThrow())
+        ? new Shrinker.Shrunk(plain, again, true)
+        : new Shrinker.Shrunk(whole, failed, true);
   }
 
   /** Shrinks a stored finding on from a simpler run; empty if that does not repeat. */
