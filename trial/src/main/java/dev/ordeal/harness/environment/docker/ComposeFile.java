@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -424,32 +426,31 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
     List<String> command = new ArrayList<>(program);
     command.addAll(arguments);
     try {
-      Path output = Files.createTempFile("ordeal-compose", ".txt");
-      try {
-        ProcessBuilder builder =
-            new ProcessBuilder(command).directory(folder.toFile()).redirectOutput(output.toFile());
-        builder.environment().putAll(variables);
-        Process process = builder.start();
-        List<String> errors = new ArrayList<>();
-        try (OutputStream in = process.getOutputStream()) {
-          in.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException endedEarly) {
-          errors.add("it did not read its input");
-        }
-        try (var reader = process.errorReader(StandardCharsets.UTF_8)) {
-          for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-            String shown = Secrets.masked(line.strip());
-            errors.add(shown);
-            progress.accept(shown);
-          }
-        }
-        int code = process.waitFor();
-        return new Ran(
-            code, new String(Files.readAllBytes(output), StandardCharsets.UTF_8), errors);
-      } finally {
-        Files.delete(output);
+
+      ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+      builder.environment().putAll(variables);
+      Process process = builder.start();
+      // Not through a file, since it may hold passwords.
+      FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
+      Thread reading = new Thread(output, "ordeal-compose");
+      reading.setDaemon(true);
+      reading.start();
+      List<String> errors = new ArrayList<>();
+      try (OutputStream in = process.getOutputStream()) {
+        in.write(input.getBytes(StandardCharsets.UTF_8));
+      } catch (IOException endedEarly) {
+        errors.add("it did not read its input");
       }
-    } catch (IOException e) {
+      try (var reader = process.errorReader(StandardCharsets.UTF_8)) {
+        for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+          String shown = Secrets.masked(line.strip());
+          errors.add(shown);
+          progress.accept(shown);
+        }
+      }
+      int code = process.waitFor();
+      return new Ran(code, new String(output.get(), StandardCharsets.UTF_8), errors);
+    } catch (IOException | ExecutionException e) {
       throw new EnvironmentException("cannot run Compose: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
