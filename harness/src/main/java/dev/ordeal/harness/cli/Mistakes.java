@@ -65,9 +65,7 @@ final class Mistakes {
     if (!word.startsWith("-")) {
       return plain;
     }
-    if (command.name().equals("explore") && word.equals("--on")) {
-      return "explore only simulates: leave --on out, or run one trial with test";
-    }
+
     if (command.name().equals("explore") && DRAWN.contains(word)) {
       return word + " is drawn anew for each trial: leave it out";
     }

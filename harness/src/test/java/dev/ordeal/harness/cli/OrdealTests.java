@@ -100,7 +100,7 @@ class OrdealTests {
           test --nemsis kill          | Unknown option: '--nemsis'; did you mean --nemesis?
           test --partitions 2         | Unknown option: '--partitions'; did you mean --set partitions=VALUE?
           test --checker bank         | Unknown option: '--checker'; it is an option of check, report
-          explore --on local          | explore only simulates
+          explore --on local          | --on: expected sim or docker, found 'local'
           test --on simulation        | --on: unknown environment 'simulation'; did you mean sim?
           test --target PAXOS         | --target: unknown target 'PAXOS'; did you mean paxos?
           test --values uniqe         | --values: expected unique or small, found 'uniqe'; did you mean unique?

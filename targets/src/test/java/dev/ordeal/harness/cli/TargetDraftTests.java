@@ -3,8 +3,9 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** What {@code init} makes of typical Compose files. */
 class TargetDraftTests {
@@ -20,7 +23,10 @@ class TargetDraftTests {
 
   private static TargetDraft draft(String services, String... chosen) {
     return TargetDraft.of(
-        Yaml.parse("c.yml", "{" + services + "}").entries(),
+        Stack.of(
+            Json.JSON.valueToTree(
+                new Load(LoadSettings.builder().build())
+                    .loadFromString("services: {" + services + "}"))),
         List.of(chosen),
         Registry.load().targets());
   }

@@ -93,6 +93,11 @@ public record ComposeService(String name, JsonNode keys) {
     return !keys.path("networks").findValues("ipv4_address").isEmpty();
   }
 
+  /** Returns whether {@code compose restart} of another service restarts it too. */
+  public boolean restartsWith(String other) {
+    return keys.path("depends_on").path(other).path("restart").asBoolean();
+  }
+
   public boolean dependsOn(String other) {
     return dependencies().stream().anyMatch(each -> each.service().equals(other));
   }

@@ -4,10 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -99,11 +100,20 @@ public record Stack(List<ComposeService> services) {
 
   /** Returns the services that depend on one, directly or not. */
   public Set<String> needing(String service) {
-    Set<String> all = new TreeSet<>();
+    return reaching(service, ComposeService::dependsOn);
+  }
+
+  /** Returns the services that Compose restarts after this one, the nearest first. */
+  public Set<String> restartedWith(String service) {
+    return reaching(service, ComposeService::restartsWith);
+  }
+
+  private Set<String> reaching(String service, BiPredicate<ComposeService, String> link) {
+    Set<String> all = new LinkedHashSet<>();
     for (Deque<String> open = new ArrayDeque<>(List.of(service)); !open.isEmpty(); ) {
       String next = open.remove();
       services.stream()
-          .filter(other -> other.dependsOn(next))
+          .filter(other -> link.test(other, next))
           .map(ComposeService::name)
           .filter(all::add)
           .forEach(open::add);

@@ -4,6 +4,8 @@ import dev.ordeal.report.NodeNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The services of a Compose file, with the clients of another target. Its nodes are called n1, n2
@@ -32,7 +34,8 @@ public interface ServicesTarget extends JoiningTarget {
       boolean hasPeers,
       boolean startsAtBoot,
       boolean hasFixedAddress,
-      List<String> dependencies) {}
+      List<String> dependencies,
+      Set<String> restartedWith) {}
 
   /** Returns the services that get faults; none if the target is not a Compose file. */
   static List<Service> servicesOf(Target target) {
@@ -40,6 +43,18 @@ public interface ServicesTarget extends JoiningTarget {
         .find(ServicesTarget.class)
         .map(ServicesTarget::services)
         .orElse(List.of());
+  }
+
+  /** Returns these nodes, and after them those that Compose restarts with their services. */
+  static List<String> withRestarted(Target target, List<String> nodes) {
+    List<Service> all = servicesOf(target);
+    Stream<String> others =
+        all.stream()
+            .filter(each -> nodes.containsAll(each.nodes()))
+            .flatMap(each -> each.restartedWith().stream())
+            .flatMap(name -> all.stream().filter(each -> each.name().equals(name)))
+            .flatMap(each -> each.nodes().stream());
+    return Stream.concat(nodes.stream(), others).distinct().toList();
   }
 
   /** Returns what messages call the nodes of any target. */

@@ -6,14 +6,15 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.StepText;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RecoveryTrialsTests {
   private static final List<ServicesTarget.Service> SERVICES =
       List.of(
-          new ServicesTarget.Service("web", List.of("n1"), false, true, false, List.of()),
-          new ServicesTarget.Service("db", List.of("n2"), false, true, false, List.of()));
+          new ServicesTarget.Service("web", List.of("n1"), false, true, false, List.of(), Set.of()),
+          new ServicesTarget.Service("db", List.of("n2"), false, true, false, List.of(), Set.of()));
 
   private static List<String> lines(int number, boolean hasClients) {
     RecoveryTrials trials =

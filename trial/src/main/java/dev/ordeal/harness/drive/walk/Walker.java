@@ -7,6 +7,7 @@ import dev.ordeal.harness.drive.walk.WalkClients.Request;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.RandomWalk;
 import dev.ordeal.harness.walk.Trigger;
@@ -224,7 +225,14 @@ public final class Walker implements Walk.Position {
       after(0, then);
     } else if (step instanceof WalkStep.OfOperator action) {
       PresentTurn own = new PresentTurn();
-      each(step.nodes(), (node, rest) -> actions.take(action, node, own, rest), then);
+      boolean isRestart =
+          commands.isPresent()
+              && action instanceof WalkStep.Operate operate
+              && operate.procedure() == WalkStep.Procedure.RESTART;
+      each(
+          isRestart ? ServicesTarget.withRestarted(trial.target(), step.nodes()) : step.nodes(),
+          (node, rest) -> actions.take(action, node, own, rest),
+          then);
     } else if (trap.isEmpty() && (step.fault().isPresent() || step instanceof WalkStep.Reset)) {
       faults.inject(step, then);
     } else if (step instanceof WalkStep.Back) {

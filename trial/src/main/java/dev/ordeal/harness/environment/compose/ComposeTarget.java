@@ -333,7 +333,8 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
                   !kinds.get(service.kind()).equals(nodes),
                   service.restartPolicy().afterSuccess(),
                   service.hasFixedAddress(),
-                  service.dependencies().stream().map(ComposeService.Dependency::service).toList());
+                  service.dependencies().stream().map(ComposeService.Dependency::service).toList(),
+                  stack.restartedWith(service.name()));
             })
         .toList();
   }
