@@ -3,7 +3,9 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
@@ -22,11 +24,15 @@ class TargetDraftTests {
   @TempDir Path folder;
 
   private static TargetDraft draft(String services, String... chosen) {
+    JsonNode written =
+        Json.JSON.valueToTree(
+            new Load(LoadSettings.builder().build()).loadFromString("{" + services + "}"));
     return TargetDraft.of(
-        Stack.of(
-            Json.JSON.valueToTree(
-                new Load(LoadSettings.builder().build())
-                    .loadFromString("services: {" + services + "}"))),
+        new Stack(
+            written
+                .propertyStream()
+                .map(each -> new ComposeService(each.getKey(), each.getValue()))
+                .toList()),
         List.of(chosen),
         Registry.load().targets());
   }

@@ -131,4 +131,14 @@ public interface SimulatedPrograms {
   default boolean staysDown(String node) {
     return false;
   }
+
+  /**
+   * Describes the first crash of each service of a Compose file since a time.
+   *
+   * @deprecated the verdict of a stack with tests names its crashes
+   */
+  @Deprecated
+  default List<String> crashesSince(long nanos) {
+    return List.of();
+  }
 }

@@ -62,7 +62,10 @@ record SuiteChoice(
 
   private static Stack ofAllProfiles(ComposeFile file) {
     try {
-      return file.ofAllProfiles();
+      return new Stack(
+          file.ofAllProfiles().entrySet().stream()
+              .map(each -> new ComposeService(each.getKey(), each.getValue()))
+              .toList());
     } catch (EnvironmentException e) {
       throw new IllegalArgumentException(
           "cannot look for tests in all profiles, so name them with --set tests=SERVICE or tests=%s: %s"

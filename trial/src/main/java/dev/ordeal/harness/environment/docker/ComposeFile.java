@@ -8,7 +8,6 @@ import dev.ordeal.harness.file.ComposeLimits;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.stack.ComposeValues;
-import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
@@ -88,16 +87,15 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
         files, leftOut, Stream.concat(added.stream(), Stream.of(service)).toList());
   }
 
-  /** Returns the services of all profiles, unless they are left out. */
-  public Stack ofAllProfiles() throws EnvironmentException {
+  /** Returns the keys of the services of all profiles, unless they are left out. */
+  public Map<String, ObjectNode> ofAllProfiles() throws EnvironmentException {
     Value config = read("ordeal", true);
-    return Stack.of(
-        ComposeConfig.of(
-                config,
-                config.entries().get("services").entries().keySet().stream()
-                    .filter(name -> !leftOut.contains(name))
-                    .toList())
-            .root());
+    return ComposeConfig.of(
+            config,
+            config.entries().get("services").entries().keySet().stream()
+                .filter(name -> !leftOut.contains(name))
+                .toList())
+        .services();
   }
 
   /** Returns a copy that leaves these services out too. */

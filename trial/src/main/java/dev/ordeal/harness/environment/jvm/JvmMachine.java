@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** A simulated host that runs one node of a target, as its launch command says. */
@@ -50,7 +52,7 @@ final class JvmMachine implements Machine {
   /** A log of process starts and unprompted exits, which the history does not record. */
   private final StringBuilder lives = new StringBuilder();
 
-  private final List<String> crashes = new ArrayList<>();
+  private final SortedMap<Long, String> crashes = new TreeMap<>();
   private final NodeDamage damage = new NodeDamage();
   private boolean keptDown;
   private boolean isService;
@@ -155,13 +157,17 @@ final class JvmMachine implements Machine {
         && host.disk().trouble().affectedCalls() == diskErrorsAtStart;
   }
 
+  Optional<String> crashSince(long nanos) {
+    return crashes.tailMap(nanos).values().stream().findFirst();
+  }
+
   Containers.Status status(String service) {
     Containers.Life life =
         host.isRunning()
             ? Containers.Life.RUNNING
             : restarts.isPending() ? Containers.Life.RESTARTING : Containers.Life.STOPPED;
     return new Containers.Status(
-        service, life, loop.now() - restarts.startedAt(), exitCode, List.copyOf(crashes));
+        service, life, loop.now() - restarts.startedAt(), exitCode, List.copyOf(crashes.values()));
   }
 
   Optional<String> restartsInWords() {
@@ -369,7 +375,7 @@ final class JvmMachine implements Machine {
     noteLife(ProcessMark.simulatedExit(code, cause));
     lastWords = "exit code " + code;
     if (isService && code != 0) {
-      crashes.add(lastWords + lastException().map(": "::concat).orElse(""));
+      crashes.put(loop.now(), lastWords + lastException().map(": "::concat).orElse(""));
     }
     damage.exited();
     command.container().ifPresent(container -> restarts.ended(container.restart(), code));
