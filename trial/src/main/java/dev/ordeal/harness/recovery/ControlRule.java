@@ -57,19 +57,17 @@ public final class ControlRule implements Rule {
   public static RecoveryResult withItems(RecoveryResult judged) {
     String count =
         "Without any fault, %s of %s items ".formatted(judged.wrongItems(), judged.items());
-    return judged.outcome().isPass()
-        ? judged
-        : RecoveryResult.of(
-            Outcome.UNUSABLE_TESTS,
-            switch (judged.outcome()) {
-              case LOST ->
-                  count
-                      + "were missing: if the list is paged, ask for all of it or use read; if items expire, keep them longer.";
-              case DOUBLED ->
-                  count
-                      + "were listed more often than the first: list each once, or set allow-doubles=true.";
-              default -> judged.words();
-            });
+    return RecoveryResult.of(
+        Outcome.UNUSABLE_TESTS,
+        switch (judged.outcome()) {
+          case LOST ->
+              count
+                  + "were missing: if the list is paged, ask for all of it or use read; if items expire, keep them longer.";
+          case DOUBLED ->
+              count
+                  + "were listed more often than the first: list each once, or set allow-doubles=true.";
+          default -> judged.words();
+        });
   }
 
   /** Judges a run with these services stopped. */

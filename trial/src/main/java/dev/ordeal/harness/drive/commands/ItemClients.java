@@ -38,6 +38,14 @@ final class ItemClients {
   private int writing;
   private long hurryUntilNanos;
 
+  /**
+   * How long the first item took at least. Clients that ignored it would pile up a backlog, and so
+   * fail the tests.
+   */
+  private long itemNanos;
+
+  private long lastMissedNanos;
+
   /** What follows once all clients have stopped; empty while they are to go on. */
   private Optional<Runnable> afterWrites = Optional.empty();
 
@@ -93,9 +101,11 @@ final class ItemClients {
           writeError.map(error -> "The command write fails without any fault: " + error + "."));
       return;
     }
+    long from = now();
     awaitItems(
-        now(),
+        from,
         () -> {
+          itemNanos = Math.max(0, lastMissedNanos - from);
           usualMentions = ledger.mentions();
           String advice =
               lookUpError.orElse(
@@ -141,8 +151,8 @@ final class ItemClients {
       }
     } else if (needsMore
         || now() < Math.max(hurryUntilNanos, trial.nemesis().changedAtNanos() + BURST)
-        || now() - lastNanos >= SLOW_PAUSE) {
-      write(newId(), error -> after(QUICK_PAUSE, () -> keepWriting(now())));
+        || now() - lastNanos >= Math.max(SLOW_PAUSE, 4L * CLIENTS * itemNanos)) {
+      write(newId(), error -> after(Math.max(QUICK_PAUSE, itemNanos), () -> keepWriting(now())));
     } else {
       after(QUICK_PAUSE, () -> keepWriting(lastNanos));
     }
@@ -198,8 +208,11 @@ final class ItemClients {
           if (ledger.missing().isEmpty() || left <= 0) {
             then.run();
           } else {
+            lastMissedNanos = now();
             after(
-                Math.min(left, Math.max(SECOND, (now() - since) / 2)),
+                Math.min(
+                    left,
+                    Math.max(usualMentions == 0 ? QUICK_PAUSE : 2 * SECOND, (now() - since) / 2)),
                 () -> awaitItems(since, then));
           }
         });

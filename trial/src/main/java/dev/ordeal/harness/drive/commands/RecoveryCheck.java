@@ -160,11 +160,27 @@ final class RecoveryCheck implements OwnTests {
     tests.whenIdle(() -> follow(recovery(suspects), result -> judgeItems(result, then)));
   }
 
+  /** Items come first and alone, since the tests are not to blame for a backlog. */
   private void watch(WalkStep.WatchSuite step, Consumer<RecoveryResult> then) {
-    items.ifPresent(clients -> clients.writeAtLeast(step.items()));
-    follow(
-        new ControlRule(baseline.orElseThrow(), step, now()),
-        result -> judgeItems(result, judged -> then.accept(ControlRule.withItems(judged))));
+    Runnable ofTests = () -> follow(new ControlRule(baseline.orElseThrow(), step, now()), then);
+    if (items.isEmpty()) {
+      ofTests.run();
+      return;
+    }
+    items.get().writeAtLeast(step.items());
+    Consumer<RecoveryResult> next =
+        judged -> {
+          if (judged.outcome().isPass()) {
+            ofTests.run();
+          } else {
+            then.accept(ControlRule.withItems(judged));
+          }
+        };
+    trial
+        .scheduler()
+        .schedule(
+            now() + Math.max(step.nanos(), baseline.orElseThrow().watchLength().toNanos()),
+            () -> items.get().judge(RecoveryResult.of(RecoveryResult.Outcome.RECOVERED, ""), next));
   }
 
   private void judgeItems(RecoveryResult result, Consumer<RecoveryResult> then) {
