@@ -46,7 +46,7 @@ public interface Containers {
    * The present state of a container.
    *
    * @param upNanos the time since its last start
-   * @param exitCode that of its last process, unless it runs
+   * @param exitCode how its last process ended; meaningless while it runs
    * @param crashes describes each time that it has ended by itself with an error
    */
   record Status(String service, Life life, long upNanos, int exitCode, List<String> crashes) {}

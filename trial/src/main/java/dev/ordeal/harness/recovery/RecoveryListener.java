@@ -10,7 +10,7 @@ public interface RecoveryListener {
   default void started(Baseline baseline) {}
 
   /**
-   * Hears each result but that of a start that has passed.
+   * Hears the result of each check, and of a start that fails.
    *
    * @param tookEffect whether a fault since the last result was seen to take effect
    */

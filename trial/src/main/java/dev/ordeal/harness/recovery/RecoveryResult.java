@@ -64,6 +64,11 @@ public record RecoveryResult(
     return new RecoveryResult(outcome, 0, words, "", false, 0, 0, 0, 0);
   }
 
+  /** Tells the error of the failure from those that the restarts after it have caused. */
+  public boolean quotes(String error) {
+    return words.contains(error);
+  }
+
   /** Returns it with a verdict on the items of its trial. */
   public RecoveryResult withItems(Outcome verdict, String sentence, int wrong, int all) {
     String kind = verdict.isFailure() ? verdict.name().toLowerCase(Locale.ROOT) + " work" : "";

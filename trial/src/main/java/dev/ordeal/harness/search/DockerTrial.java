@@ -49,7 +49,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * it.
  */
 public final class DockerTrial implements Walk, RecoveryListener, TrialListener {
-  /** The file of a run with the output of the last run of the tests that failed. */
+  /** The file of a run with the output of the tests that its verdict quotes. */
   static final String TESTS_LOG = "tests.log";
 
   /** Says where a trial is, and may end it between two checks. */
@@ -88,7 +88,10 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   private final List<RecoveryResult> results = new ArrayList<>();
   private final Set<String> jobs = new TreeSet<>();
   private Optional<Path> directory = Optional.empty();
-  private Optional<Observation> lastFailed = Optional.empty();
+
+  /** The runs that have failed since the last check that passed, the latest first. */
+  private final Deque<Observation> failed = new ArrayDeque<>();
+
   private boolean tookEffect;
   private boolean hasHadFault;
   private volatile boolean isJvmEnding;
@@ -177,9 +180,11 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
       giveUp(Phrases.capitalized(e.getMessage()) + ". See " + directory.get() + ".");
     }
     RecoveryResult last = results.get(results.size() - 1);
-    if (!last.outcome().isPass() && lastFailed.isPresent()) {
+    Optional<Observation> quoted =
+        failed.stream().filter(each -> last.quotes(each.testError().orElseThrow())).findFirst();
+    if (quoted.isPresent()) {
       keepOutput(
-          lastFailed.get().output(),
+          quoted.get().output(),
           last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS && jobs.isEmpty());
     }
 
@@ -277,7 +282,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   @Override
   public void observed(Observation run) {
     if (run.testError().isPresent()) {
-      lastFailed = Optional.of(run);
+      failed.push(run);
     }
     run.exits().stream()
         .filter(exit -> !hasHadFault && !exit.isError())
@@ -292,6 +297,9 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   @Override
   public void decided(RecoveryResult result, boolean effective) {
     results.add(result);
+    if (result.outcome().isPass()) {
+      failed.clear();
+    }
     tookEffect |= effective;
     guide.decided(result, effective);
   }

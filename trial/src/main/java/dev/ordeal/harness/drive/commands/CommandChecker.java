@@ -84,7 +84,8 @@ public final class CommandChecker implements Checker {
                   result.words(),
                   calls(history, TestCommandsTarget.RUN)
                       .filter(
-                          call -> call.outcome() == Call.Outcome.FAIL && result.wrongItems() == 0)
+                          call ->
+                              call.outcome() == Call.Outcome.FAIL && result.quotes(call.error()))
                       .reduce((earlier, later) -> later)
                       .stream()
                       .map(call -> new Anomaly.Involved("failed", call))
