@@ -3,8 +3,8 @@ package dev.ordeal.harness.recovery;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.OptionalInt;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,9 +19,9 @@ public final class ItemLedger {
   private static final Pattern ID = Pattern.compile("(?<!\\d)\\d{9}(?!\\d)");
 
   /** When each accepted item was accepted. */
-  private final SortedMap<Integer, Long> accepted = new TreeMap<>();
+  private final NavigableMap<Integer, Long> accepted = new TreeMap<>();
 
-  private final SortedMap<Integer, Integer> found = new TreeMap<>();
+  private final NavigableMap<Integer, Integer> found = new TreeMap<>();
 
   /** Notes an item before its outcome is known. Unless it is accepted, it may be missing. */
   public void written(int id) {

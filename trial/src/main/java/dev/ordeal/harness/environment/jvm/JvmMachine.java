@@ -23,9 +23,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -52,7 +52,7 @@ final class JvmMachine implements Machine {
   /** A log of process starts and unprompted exits, which the history does not record. */
   private final StringBuilder lives = new StringBuilder();
 
-  private final SortedMap<Long, String> crashes = new TreeMap<>();
+  private final NavigableMap<Long, String> crashes = new TreeMap<>();
   private final NodeDamage damage = new NodeDamage();
   private boolean keptDown;
   private boolean isService;
