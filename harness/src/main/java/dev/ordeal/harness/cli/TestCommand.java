@@ -20,6 +20,7 @@ import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ImageTarget;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -166,7 +167,7 @@ final class TestCommand implements Callable<Integer> {
                           TrialArguments.apply(spec, trial, registry), spec)),
                   spec)
               .plan();
-      if (TestCommandsTarget.isIn(plan.target())
+      if (!Judge.of(plan.target()).hasClients()
           && plan.environment().settings().containsKey(DockerEnvironment.COMPOSE)
           && !(anyGiven("target") && anyGiven("services"))) {
         plan = sparingTests(plan, notes);

@@ -27,8 +27,8 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.RoleTarget;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
@@ -191,7 +191,7 @@ public final class Confirming {
   }
 
   private boolean isOfCommands() {
-    return TestCommandsTarget.isIn(scenario.plan().target());
+    return !Judge.of(scenario.plan().target()).hasClients();
   }
 
   private TrialScript script(Director director) {

@@ -10,7 +10,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Faults;
 import java.util.HashMap;
@@ -52,7 +52,7 @@ record ReplayPlan(
                 .filter(each -> each.violation().equals(run.violations().get(0).violation()))
                 .findFirst()
             : Optional.empty();
-    if (TestCommandsTarget.isIn(scenario.plan().target())) { // Real nodes take its steps.
+    if (!Judge.of(scenario.plan().target()).hasClients()) { // Real nodes take its steps.
       return Optional.of(
           new ReplayPlan(failure.get(), standstill, moves, List.of(), Map.of(), Map.of()));
     }

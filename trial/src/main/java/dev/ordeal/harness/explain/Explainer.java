@@ -16,7 +16,7 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.JsonlHistory;
@@ -189,7 +189,7 @@ public final class Explainer {
 
   /** Without a client nothing can ask for a leader, and the last moment alone shows all traps. */
   private int looks() {
-    if (!TestCommandsTarget.isIn(scenario.plan().target())) {
+    if (Judge.of(scenario.plan().target()).hasClients()) {
       return LOOKS_MAX;
     }
     return scenario.steps().stream().anyMatch(step -> !step.equals(step.action())) ? 1 : 0;

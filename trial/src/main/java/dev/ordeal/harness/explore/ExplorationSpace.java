@@ -13,14 +13,13 @@ import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.ActionVariation;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.PartitionedTarget;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.harness.walk.OfferedActions;
@@ -326,8 +325,13 @@ public record ExplorationSpace(
     return SimEnvironment.runsJavaPrograms(target);
   }
 
+  /** Returns what judges its trials. */
+  Judge judge() {
+    return Judge.of(target);
+  }
+
   boolean hasTestCommands() {
-    return TestCommandsTarget.isIn(target);
+    return !judge().hasClients();
   }
 
   /** Returns whether its nodes speak over standard input and output. */
@@ -414,7 +418,7 @@ public record ExplorationSpace(
     return faults.stream().anyMatch(WalkText.WAYS::contains)
         && isOfJavaPrograms()
         && !walkFaults().isEmpty()
-        && TestSuite.of(target).isEmpty();
+        && judge() != Judge.TESTS;
   }
 
   /** Returns whether some walks may have a single node in place of a cluster. */

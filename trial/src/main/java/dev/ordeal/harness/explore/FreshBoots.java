@@ -23,13 +23,17 @@ public final class FreshBoots {
   /** Gives a trial of a Compose file kept disks, unless it boots afresh or the user has decided. */
   static TrialPlan applyTo(TrialPlan plan, SeedPath path, ExplorationSpace space) {
     boolean keeps =
-        ComposeTarget.of(plan.target()).isPresent()
+        canKeepDisks(plan)
             && Sample.hasWorldShortcuts(plan)
             && !space.world().containsKey(ProgramWorld.KEPT_DISKS)
             && path.kind() != SeedPath.Kind.PROBE
             && !include(
                 path.kind() == SeedPath.Kind.CELL ? RecoveryStrategy.number(path) : path.seed());
     return keeps ? withKeptDisks(plan, true) : plan;
+  }
+
+  static boolean canKeepDisks(TrialPlan plan) {
+    return ComposeTarget.of(plan.target()).isPresent();
   }
 
   public static TrialPlan withKeptDisks(TrialPlan plan, boolean keeps) {

@@ -8,7 +8,7 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.Shrinker;
-import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.walk.WalkStep;
 import java.util.List;
 
@@ -101,7 +101,7 @@ record JdkCheck(ShortcutCheck check, Strategy.Choice trial, SearchListener liste
         whole.steps().stream().takeWhile(step -> !(step instanceof WalkStep.Back)).count();
     return before == whole.steps().size()
             || !whole.operations().isEmpty()
-            || TestCommandsTarget.isIn(whole.plan().target())
+            || !Judge.of(whole.plan().target()).hasClients()
         ? whole
         : whole.withSteps(whole.steps().stream().limit(before + 1).toList());
   }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkText;
@@ -70,7 +71,7 @@ public final class RecoveryStrategy implements Strategy {
     // A target says which faults it survives, and may need a restart after a full disk.
     Predicate<String> isPromised =
         fault ->
-            TestSuite.of(space.target()).isPresent()
+            space.judge() == Judge.TESTS
                 || !WalkText.FAULTS.contains(fault)
                 || (WalkText.WAYS.contains(fault) && space.walkFaults().contains(fault));
     return Stream.of(ServiceFault.values())

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.walk.WalkStep;
@@ -39,7 +38,7 @@ final class WalkLengths {
   private boolean mayKeepDisks;
 
   void learn(RunOutcome probe) {
-    mayKeepDisks = ComposeTarget.of(probe.plan().target()).isPresent();
+    mayKeepDisks = FreshBoots.canKeepDisks(probe.plan());
     List<Course.Taken> steps = probe.run().map(run -> run.course().steps()).orElse(List.of());
     if (!steps.isEmpty() && restartCost(probe, steps) >= COSTLY_RESTART) {
       double cost = 2 * steps.get(0).cost() + WalkText.COST_OF_LONG;

@@ -13,11 +13,11 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.ImageTarget;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.report.RecordedHistory;
@@ -148,6 +148,6 @@ public final class RealCheck {
     return TargetFile.isPath(target.name())
         || Registry.load().targets().stream()
             .anyMatch(each -> each.getClass() == ServicesTarget.clientsOf(target).getClass())
-        || TestCommandsTarget.isIn(target);
+        || !Judge.of(target).hasClients();
   }
 }

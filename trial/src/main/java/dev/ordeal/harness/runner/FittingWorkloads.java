@@ -2,10 +2,10 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.workload.KafkaWorkload;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Workload;
@@ -94,7 +94,7 @@ public final class FittingWorkloads {
    * simulated Compose file takes the first that fits.
    */
   public static WorkloadPlan usual(Target target) {
-    if (TestCommandsTarget.isIn(target)) {
+    if (!Judge.of(target).hasClients()) {
       return new CommandWorkload();
     }
     WorkloadPlan register = new RegisterWorkload();

@@ -7,11 +7,11 @@ import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.DescribedTarget;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Walk;
@@ -33,9 +33,9 @@ final class PlanRefusals {
 
   /** Returns why a plan with this script is impossible on any machine. */
   static Optional<String> of(TrialPlan plan, TrialScript script) {
-    if (TestCommandsTarget.isIn(plan.target())
-        && !usesCompose(plan)
-        && ComposeTarget.of(plan.target()).isEmpty()) {
+    Judge judge = Judge.of(plan.target());
+    boolean isOfCompose = ComposeTarget.of(plan.target()).isPresent();
+    if (!judge.hasClients() && !usesCompose(plan) && !isOfCompose) {
       return Optional.of("test commands run in the services of a Compose file: use --compose");
     }
     Optional<String> impossible =
@@ -43,7 +43,7 @@ final class PlanRefusals {
     if (impossible.isPresent()) {
       return impossible;
     }
-    boolean isOfCompose = ComposeTarget.of(plan.target()).isPresent();
+
     if (isOfCompose && plan.environment() instanceof LocalEnvironment) {
       return Optional.of("a Compose file runs on sim or docker, not on local");
     }
@@ -118,7 +118,7 @@ final class PlanRefusals {
         }
       }
     }
-    if (!plan.heal().isOfAll() && TestCommandsTarget.isIn(plan.target())) {
+    if (!plan.heal().isOfAll() && !judge.hasClients()) {
       return Optional.of("test commands end with all nodes back: use --heal all");
     }
     if (!plan.heal().isOfAll() && !capabilities.contains(Capability.HEAL_CORE)) {
@@ -128,7 +128,7 @@ final class PlanRefusals {
                   plan.heal().words(), Capability.HEAL_CORE.word(), plan.environment().name()));
     }
     if (script.walk().isPresent()) {
-      Optional<String> refused = ofWalk(plan, script.walk().get());
+      Optional<String> refused = ofWalk(plan, judge, script.walk().get());
       if (refused.isPresent()) {
         return refused;
       }
@@ -204,14 +204,12 @@ final class PlanRefusals {
   }
 
   /** Returns why a plan cannot take this walk. */
-  private static Optional<String> ofWalk(TrialPlan plan, Walk walk) {
+  private static Optional<String> ofWalk(TrialPlan plan, Judge judge, Walk walk) {
     if (!plan.heal().isOfAll()) {
       return Optional.of("a walk ends with all nodes back: use --heal all");
     }
     int needed = RoleTarget.servingClients(plan.target(), plan.nodeNames()).size();
-    if (walk.drivesClients()
-        && plan.clients() < needed
-        && !TestCommandsTarget.isIn(plan.target())) {
+    if (walk.drivesClients() && plan.clients() < needed && judge.hasClients()) {
       return Optional.of("a walk needs a client at each node: use --clients " + needed);
     }
 
@@ -221,8 +219,7 @@ final class PlanRefusals {
     if (!hasEvents && walk instanceof Walk.Listed listed) {
       return listed.steps().stream()
           .filter(WalkStep::needsJavaPrograms)
-          .filter(
-              step -> !(step instanceof WalkStep.Reset && TestCommandsTarget.isIn(plan.target())))
+          .filter(step -> !(step instanceof WalkStep.Reset && !judge.hasClients()))
           .findFirst()
           .map(
               step ->

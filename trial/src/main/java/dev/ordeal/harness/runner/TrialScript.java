@@ -8,9 +8,8 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.RoleTarget;
-import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
@@ -104,7 +103,8 @@ public record TrialScript(
     Workload staggered =
         drawn.withGenerator(
             Generators.stagger(plan.rate(), ofWorkload.nextLong(), drawn.generator()));
-    if (text.isPresent() && TestSuite.of(plan.target()).isPresent()) {
+    Judge judge = Judge.of(plan.target());
+    if (text.isPresent() && judge == Judge.TESTS) {
       return new TrialScript(
           drawn, Schedule.NONE, heal(plan), Optional.of(recoveryWalk(plan, text.get())));
     }
@@ -134,9 +134,7 @@ public record TrialScript(
               injected,
               new OfferedActions(plan.target(), nodes).named(plan.nemesis().faults()));
       Walk walk =
-          switch (TestCommandsTarget.isIn(plan.target())
-              ? WalkText.Kind.ROUNDS
-              : text.get().kind()) {
+          switch (judge.hasClients() ? text.get().kind() : WalkText.Kind.ROUNDS) {
             case ROUNDS, LONG, ELECTIONS ->
                 text.get().cell().isEmpty()
                     ? random
@@ -144,7 +142,7 @@ public record TrialScript(
                         .afterWrites(
                             text.get().cell().getAsInt(),
                             RoleTarget.servingClients(plan.target(), nodes),
-                            !TestCommandsTarget.isIn(plan.target()));
+                            judge.hasClients());
             case PROBE -> ProbeSteps.of(nodes, groups, text.get(), isUnknown);
             case TIMED -> new TimedWalk(random, plan.interval().toNanos());
           };

@@ -10,8 +10,8 @@ import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
@@ -193,7 +193,7 @@ public record Scenario(
   }
 
   private static List<TimedOperation> operationsOf(TrialPlan plan, History history) {
-    if (TestCommandsTarget.isIn(plan.target())) {
+    if (!Judge.of(plan.target()).hasClients()) {
       return List.of(); // Beside timed faults, the seed draws the commands.
     }
     long healed = healed(history, plan.timeLimit().toNanos());

@@ -3,8 +3,8 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.runner.FittingWorkloads;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.TimedSchedule;
@@ -61,7 +61,7 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
     }
     scenario.injections().forEach(each -> fault(each).ifPresent(all::add));
     drawn.forEach(each -> all.add(setting(each)));
-    if (TestSuite.of(scenario.plan().target()).isPresent()) {
+    if (Judge.of(scenario.plan().target()) == Judge.TESTS) {
       ServiceFault.hitBy(scenario.plan().target(), scenario.steps())
           .forEach(service -> all.add(new Need(Kind.SERVICE, "service " + service)));
     }

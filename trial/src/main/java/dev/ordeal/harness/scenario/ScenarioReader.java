@@ -12,8 +12,8 @@ import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SelfDriven;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.ChangeText;
 import dev.ordeal.harness.walk.CommandLines;
 import dev.ordeal.harness.walk.InjectionText;
@@ -283,9 +283,7 @@ public final class ScenarioReader {
         Trial.named("scenario")
             .nemesis(NemesisPlan.random("none", List.of()))
             .target(ComposeTarget.configured(target, settings(system.substring(name.length()))));
-    String[] clients =
-        optional("workload", TestCommandsTarget.isIn(target) ? TestCommandsTarget.NAME : "register")
-            .split(" +", 2);
+    String[] clients = optional("workload", Judge.of(target).workload()).split(" +", 2);
     WorkloadPlan workload = registry.workload(clients[0]);
     trial =
         trial.workload(
@@ -472,7 +470,7 @@ public final class ScenarioReader {
   }
 
   private static Operation operation(String text, TrialPlan plan) {
-    if (TestCommandsTarget.isIn(plan.target())) {
+    if (!Judge.of(plan.target()).hasClients()) {
       throw new IllegalArgumentException(
           "a test command has no time: write it as a step, with 'run' or 'start'");
     }

@@ -6,10 +6,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.TrialOption;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
@@ -91,19 +90,13 @@ public final class ScenarioText {
     }
     scenario.expectedFailure().ifPresent(failure -> line(text, "expect", failure.expectation()));
     scenario.switches().forEach(each -> text.append(each).append('\n'));
-    boolean hasSuite = TestSuite.of(plan.target()).isPresent();
+
     ServiceNames names = ServiceNames.of(plan.target());
     scenario.steps().stream()
         .map(StepText::of)
         .forEach(step -> text.append(names.toServices(step)).append('\n'));
-    if (hasSuite) {
-      text.append(
-          "# The tests must pass before the first step, and again once all services are back.\n");
-    } else if (stepsOnly) {
-      text.append(
-          TestCommandsTarget.isIn(scenario.plan().target())
-              ? "# All nodes come back at the end, and before an eventually_ or finally_ command.\n"
-              : "# Then all nodes come back, and each reads what was written.\n");
+    if (stepsOnly) {
+      line(text, "#", Judge.of(plan.target()).ending());
     }
     lines(scenario)
         .forEach(

@@ -5,7 +5,6 @@ import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
@@ -159,8 +158,7 @@ public final class ClusterSearch {
 
   private Result run(List<SeedPath> earlier)
       throws TrialException, IOException, InterruptedException {
-    ComposeTarget.of(plan.space().target())
-        .ifPresent(compose -> compose.notes().forEach(progress::say));
+    plan.stack().ifPresent(compose -> compose.notes().forEach(progress::say));
     if (hasBudget()) {
       progress.say("on top of the budget: repeating and storing each failure");
     }
@@ -241,9 +239,7 @@ public final class ClusterSearch {
     recovery.ifPresent(
         table ->
             notes.addAll(
-                table.notes(
-                    ComposeTarget.of(space.target()).orElseThrow(),
-                    Duration.ofNanos(trials.nanos()))));
+                table.notes(plan.stack().orElseThrow(), Duration.ofNanos(trials.nanos()))));
     Optional<String> unfit = recovery.flatMap(SimulatedTable::unfit);
     if (unfit.isEmpty() && TargetAbilities.of(space.target()).has(ServicesTarget.class)) {
       counts.requireFault(plan.commands().search()).ifPresent(this::note);

@@ -19,7 +19,6 @@ import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
@@ -79,13 +78,13 @@ final class DockerSearch {
                 ? Durations.LONGEST
                 : plan.bounds().time(),
             interrupted);
-    begin(plan.space().target());
+    begin(plan.stack().orElseThrow());
     failures = new DockerFailures(plan, progress);
     directory = SearchRecord.createDirectory(plan.store(), plan.name());
   }
 
-  private void begin(Target stack) {
-    target = ComposeTarget.of(stack).orElseThrow();
+  private void begin(ComposeTarget stack) {
+    target = stack;
     trials = DockerCells.of(plan, target, notes::add);
     tally = new RecoveryTally(trials);
     alone.clear();

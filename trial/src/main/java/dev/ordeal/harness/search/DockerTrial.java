@@ -25,6 +25,7 @@ import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.Walk;
@@ -108,7 +109,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
     Scenario scenario =
         ScenarioReader.read(ScenarioSource.forDocker(text), registry, new SimEnvironment());
     Target target = scenario.plan().target();
-    if (TestSuite.of(target).isEmpty() || !scenario.isWalk()) {
+    if (Judge.of(target) != Judge.TESTS || !scenario.isWalk()) {
       throw new IllegalArgumentException(
           "this needs the steps of a Compose file that its ordinary tests judge");
     }

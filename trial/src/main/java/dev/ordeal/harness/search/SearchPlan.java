@@ -73,6 +73,10 @@ public record SearchPlan(
     return known;
   }
 
+  Optional<ComposeTarget> stack() {
+    return ComposeTarget.of(space.target());
+  }
+
   public boolean isOnDocker() {
     return ComposeTarget.hostOf(space.target()).isPresent();
   }
@@ -88,10 +92,7 @@ public record SearchPlan(
 
   /** Returns the name that the user gave it, or else its Compose files or its target. */
   String subject() {
-    return ComposeTarget.of(space.target())
-        .filter(any -> name.equals(nameOf(space)))
-        .map(ComposeTarget::files)
-        .orElse(name);
+    return stack().filter(any -> name.equals(nameOf(space))).map(ComposeTarget::files).orElse(name);
   }
 
   /** Returns the usual name of a search in the run store. */

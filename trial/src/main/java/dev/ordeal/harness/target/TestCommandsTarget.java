@@ -20,11 +20,6 @@ public final class TestCommandsTarget implements Target {
   /** The function of a command in a history. */
   public static final String RUN = "run";
 
-  /** Returns whether a target is this one, or wraps it. */
-  public static boolean isIn(Target target) {
-    return TargetAbilities.of(target).has(TestCommandsTarget.class);
-  }
-
   @Override
   public String name() {
     return NAME;

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.TestCommand.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,13 +105,14 @@ public final class CommandLines {
     if (before.contains(new WalkStep.FailSuite())) {
       return Optional.of("'fail tests' ends the trial, so it must be the last step");
     }
-    if (TestSuite.of(target).isPresent() && step instanceof WalkStep.Run) {
+    Judge judge = Judge.of(target);
+    if (judge == Judge.TESTS && step instanceof WalkStep.Run) {
       return Optional.of("with the setting 'tests', write 'run tests' or 'start tests'");
     }
-    if (TestSuite.of(target).isEmpty() && step instanceof WalkStep.OfSuite) {
+    if (judge != Judge.TESTS && step instanceof WalkStep.OfSuite) {
       return Optional.of("this step needs the setting 'tests' in the line 'target'");
     }
-    if (!TestCommandsTarget.isIn(target)) {
+    if (judge.hasClients()) {
       return step instanceof WalkStep.Run || step.needsContainers()
           ? Optional.of("this step needs the target " + TestCommandsTarget.NAME)
           : Optional.empty();

@@ -4,7 +4,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
@@ -36,12 +36,12 @@ public interface OwnTests extends StepRunner {
   /** Returns the tests of a plan whose target has no clients. */
   static Optional<OwnTests> of(TrialPlan plan, Deployment deployment) {
     Settings settings = plan.workload().settings();
-    return TestCommandsTarget.isIn(plan.target())
-        ? Optional.of(
-            TestSuite.of(plan.target())
-                .<OwnTests>map(suite -> new RecoveryCheck(suite, settings))
-                .orElseGet(() -> new TestCommands((Containers) deployment, settings, plan.seed())))
-        : Optional.empty();
+    return switch (Judge.of(plan.target())) {
+      case CLIENTS -> Optional.empty();
+      case TEST_COMMANDS ->
+          Optional.of(new TestCommands((Containers) deployment, settings, plan.seed()));
+      case TESTS -> TestSuite.of(plan.target()).map(suite -> new RecoveryCheck(suite, settings));
+    };
   }
 
   default void awaitSetup(Scheduler scheduler, Consumer<String> notice, Runnable then) {

@@ -3,8 +3,8 @@ package dev.ordeal.harness.environment.compose;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -102,7 +102,7 @@ final class ComposeSettings {
         own.declared().stream()
             .filter(
                 setting ->
-                    TestCommandsTarget.isIn(clients)
+                    !Judge.of(clients).hasClients()
                         || !HostAccess.SETTINGS.contains(setting.name()))
             .toList();
     Stream<Setting<?>> visible =

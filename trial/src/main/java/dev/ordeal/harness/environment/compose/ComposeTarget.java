@@ -15,6 +15,7 @@ import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodePortsTarget;
 import dev.ordeal.harness.target.NodeView;
@@ -98,7 +99,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
           "a command on this machine cannot reach a simulated stack: write 'SERVICE: COMMAND', or add --on docker");
     }
 
-    if (suite.isPresent() && !TestCommandsTarget.isIn(clients)) {
+    if (suite.isPresent() && Judge.of(clients).hasClients()) {
       throw new IllegalArgumentException(
           "tests take the place of a target's clients: leave out --target");
     }
@@ -159,20 +160,21 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   }
 
   /** Returns a copy in which these services are jobs, and not nodes. */
-  public Target withJobs(List<String> ended) {
+  public ComposeTarget withJobs(List<String> ended) {
     String nodes =
         services().stream()
             .map(Service::name)
             .filter(name -> !ended.contains(name))
             .collect(Collectors.joining(","));
-    return with(
-        Map.of(
-            ComposeSettings.NODES.name(),
-            nodes,
-            ComposeSettings.JOBS.name(),
-            Stream.concat(jobs().stream(), ended.stream())
-                .distinct()
-                .collect(Collectors.joining(","))));
+    return (ComposeTarget)
+        with(
+            Map.of(
+                ComposeSettings.NODES.name(),
+                nodes,
+                ComposeSettings.JOBS.name(),
+                Stream.concat(jobs().stream(), ended.stream())
+                    .distinct()
+                    .collect(Collectors.joining(","))));
   }
 
   private static ComposeTarget create(Target clients, Settings merged, HostAccess host) {

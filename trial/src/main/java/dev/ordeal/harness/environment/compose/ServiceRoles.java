@@ -3,9 +3,9 @@ package dev.ordeal.harness.environment.compose;
 import dev.ordeal.harness.environment.docker.TestServices;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.TestSuite;
 import java.util.Comparator;
 import java.util.List;
@@ -35,9 +35,8 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
     if (ComposeTarget.hostOf(target).isPresent()) {
       return byNames(target);
     }
-    if (TestCommandsTarget.isIn(target)
+    if (Judge.of(target) == Judge.TEST_COMMANDS
         && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()
-        && target.suite().isEmpty()
         && (ComposeSettings.hasCommands(target.settings())
             || TestServices.in(target.stack(), target.simulation()::image).isEmpty())) {
       return decide(

@@ -8,8 +8,8 @@ import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.harness.target.ChosenImage;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -67,7 +67,7 @@ public final class SimulatedStack {
               .toList());
     } catch (NotSimulatedException e) {
       String target =
-          TestCommandsTarget.isIn(clients) ? "" : " --target " + Shell.quoted(clients.name());
+          Judge.of(clients).hasClients() ? " --target " + Shell.quoted(clients.name()) : "";
       String rest =
           e.services().isEmpty()
               ? ""

@@ -9,10 +9,10 @@ import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.stack.ComposeValues;
 import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.TestSuite;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -154,7 +154,8 @@ final class ComposeServices {
           "the trial has %d nodes, but the services have %d containers: leave out --nodes, or choose with --services"
               .formatted(plan.nodes().size(), count()));
     }
-    String hint = services.isEmpty() || TestCommandsTarget.isIn(target) ? WHICH : "";
+    boolean runsCommands = !Judge.of(target).hasClients();
+    String hint = services.isEmpty() || runsCommands ? WHICH : "";
     if (file.isEmpty()) {
       List<ContainerState> containers = joined();
       refuseToEmptyTmpfs(engine, plan, containers);
@@ -166,7 +167,7 @@ final class ComposeServices {
     try {
       HelperContainers helpers =
           new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
-      if (TestCommandsTarget.isIn(target)) {
+      if (runsCommands) {
         commands = Optional.of(new CommandContainers(own, helpers, TestSuite.of(target)));
       }
       List<String> notes =

@@ -14,9 +14,9 @@ import dev.ordeal.harness.environment.real.NodeEvents;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.nemesis.Capability;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +151,7 @@ public final class DockerEnvironment implements Environment {
   @Override
   public void check(Target target) throws EnvironmentException {
     DockerLibrary.require();
-    boolean runsCommands = TestCommandsTarget.isIn(target);
+    boolean runsCommands = !Judge.of(target).hasClients();
     if (runsCommands && !settings().containsKey(COMPOSE)) {
       throw EnvironmentException.refusal(
           "test commands need services that Ordeal starts: use --compose");

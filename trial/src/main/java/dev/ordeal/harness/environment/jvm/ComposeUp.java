@@ -47,6 +47,10 @@ final class ComposeUp {
     this.machines = machines;
   }
 
+  ComposeTarget target() {
+    return target;
+  }
+
   /** Gives the services that are no nodes their side in partitions. */
   void connect(JvmNetwork network) {
     // Test commands reach all nodes, as clients do.

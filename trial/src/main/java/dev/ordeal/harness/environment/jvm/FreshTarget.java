@@ -4,9 +4,9 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.DescribedTarget;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.simulator.ProgramClasses;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -66,7 +66,7 @@ public final class FreshTarget {
     if (compose.isPresent()) {
       return compose.get().withClients(of(compose.get().clients(), libraries)).joining();
     }
-    if (TestCommandsTarget.isIn(target)) {
+    if (!Judge.of(target).hasClients()) {
       return target; // It has no clients.
     }
     Class<?> type = target.getClass();

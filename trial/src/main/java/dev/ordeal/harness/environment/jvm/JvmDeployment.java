@@ -191,7 +191,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
       create(target, nodes);
       if (compose.isPresent()) {
-        startServices(ComposeTarget.of(target).orElseThrow());
+        startServices(compose.get().target());
       } else {
         machines.values().forEach(JvmMachine::start);
       }

@@ -2,9 +2,8 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.simulator.linux.Mount;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +22,7 @@ final class SdkLines {
   private final Map<String, Mount> mounts = new HashMap<>();
 
   SdkLines(Target target) {
-    isReadByDriver = TestCommandsTarget.isIn(target) && TestSuite.of(target).isEmpty();
+    isReadByDriver = Judge.of(target) == Judge.TEST_COMMANDS;
   }
 
   /** Returns the container of a host with the file and the variables for that output. */

@@ -50,11 +50,13 @@ public final class StartDate {
 
   static Optional<NewCertificate> newestOf(Target target) {
     try {
-      if (ComposeTarget.of(target).isPresent()) {
-        return NewCertificate.newest(
-            versions(target)
-                .flatMap(each -> ComposeTarget.of(each).stream())
-                .flatMap(StartDate::ofServices));
+      List<ComposeTarget> stacks =
+          ComposeTarget.of(target).stream()
+              .flatMap(StartDate::versions)
+              .map(ComposeTarget.class::cast)
+              .toList();
+      if (!stacks.isEmpty()) {
+        return NewCertificate.newest(stacks.stream().flatMap(StartDate::ofServices));
       }
       if (FreshTarget.described(target).isEmpty() || target.messageProgram().isPresent()) {
         return Optional.empty();
