@@ -9,9 +9,11 @@
 !{var report = account.told();}
 <header class="verdict ${verdict.verdict()}">
 <p class="kicker">${account.trial().name()} <span>${account.place()}</span> <span>${report.run() == null ? "" : Quantities.date(report.run().started())}</span></p>
-<hgroup><h1 id="verdict">${verdict.title()}</h1>@if(!account.system().isEmpty())<p>${account.system()}</p>@endif</hgroup>
-<p class="reason">${verdict.headline()}</p>
-@if(!verdict.reason().isEmpty())
+<hgroup><h1 id="verdict">${account.diagnosis().map(each -> each.title()).orElse(verdict.title())}</h1>@if(!account.system().isEmpty())<p>${account.system()}</p>@endif</hgroup>
+@if(account.diagnosis().isEmpty())
+  <p class="reason">${verdict.headline()}</p>
+  @endif
+  @if(!verdict.reason().isEmpty() && account.diagnosis().isEmpty())
     <p class="rest">${verdict.reason()}</p>
 @endif
 @if(!verdict.wholeReason().isEmpty())
@@ -23,12 +25,12 @@
 @if(report.firstError() != null)
     <a class="jump" href="#first-error">Jump to the first error</a>
 @endif
-@if(!verdict.checker().isEmpty())
+@if(!verdict.checker().isEmpty() && !dev.ordeal.report.RunConfiguration.isOfStack(report.trial()))
     <p class="by">${verdict.checker()}</p>
 @endif
 </header>
 <p id="script-problem" class="problem" hidden></p>
-!{var notesComeLast = report.isTest() && report.failed();}
+!{var notesComeLast = (report.isTest() && report.failed()) || account.diagnosis().isPresent();}
 @for(var remark : notesComeLast ? List.<String>of() : report.events().remarks())
     <p class="problem">Note: ${remark}.</p>
 @endfor

@@ -10,7 +10,7 @@
 @if(!search.recovery().isEmpty())
     !{var table = new dev.ordeal.report.search.RecoveryTable(search.recovery());}
     <section id="recovery">
-    <h2>Time until the tests passed again</h2>
+    <h2>Recovery after each fault</h2>
     <div class="scroll">
     <table class="cards">
     <thead><tr><th>Service</th>@for(var fault : table.faults())<th>${fault}</th>@endfor</tr></thead>
@@ -52,7 +52,11 @@
     @for(var failure : search.failures())
         <article class="failure">
         <h3><span class="badge ${failure.state().tone()}">${failure.state().word()}</span> ${failure.title()}</h3>
-        <p>${failure.words()}</p>
+        @for(var diagnosis : failure.diagnoses())
+    @template.diagnosis(diagnosis = diagnosis, run = failure.run())
+    @else
+    <p>${failure.words()}</p>
+    @endfor
         @if(!failure.needs().isEmpty())
             <dl class="facts">
             <div><dt>Needs</dt><dd>${failure.needs()}</dd></div>

@@ -81,6 +81,11 @@ public record LinuxHost(Host host) {
     host.hosted().run(process, program, refused);
   }
 
+  /** Writes what its programs have printed to their log. Call it between steps. */
+  public void saveLog() {
+    host.saveLog();
+  }
+
   /** Returns the real paths of its volumes that other hosts mount too. */
   public List<Path> sharedVolumes() {
     return host.files().sharedVolumes();

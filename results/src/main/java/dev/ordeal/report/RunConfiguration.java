@@ -24,6 +24,20 @@ public record RunConfiguration(Map<String, String> facts, String command, List<S
   /** Fields that are no settings, or that the head of the page shows. */
   private static final Set<String> LEFT_OUT = Set.of("version", "name", "started", "command");
 
+  private static final Set<String> OF_CLIENTS =
+      Set.of(
+          "Target",
+          "Target: client services",
+          "Workload",
+          "Clients",
+          "Client timeout",
+          "Rate",
+          "Duration",
+          "Fault interval",
+          "Healed nodes",
+          "Checker timeout",
+          "Nemesis");
+
   private static final Map<String, String> LABELS =
       Map.of(
           "targetSettings.plant", "Planted bug",
@@ -74,7 +88,16 @@ public record RunConfiguration(Map<String, String> facts, String command, List<S
                 flatten(field.getKey(), field.getValue(), facts);
               }
             });
+    if (isOfStack(trial)) {
+      facts.keySet().removeIf(label -> OF_CLIENTS.contains(label) || label.startsWith("Node"));
+    }
     return new RunConfiguration(facts, trial.path("command").asText(""), List.of());
+  }
+
+  /** Returns whether a {@code trial.json} is of a stack that its ordinary tests judge. */
+  public static boolean isOfStack(JsonNode trial) {
+    return trial.path("target").asText("").equals("test-commands")
+        && trial.path("targetSettings").has("tests");
   }
 
   private static void flatten(String name, JsonNode value, Map<String, String> facts) {

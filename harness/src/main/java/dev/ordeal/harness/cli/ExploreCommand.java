@@ -327,7 +327,7 @@ final class ExploreCommand implements Callable<Integer> {
       out.print(JsonLine.of(all));
     }
     output.caveats(progress);
-    output.say(new SearchSummary(result, plan.bounds()).text());
+    output.end(new SearchSummary(result, plan.bounds()));
     out.flush();
     return switch (search.outcome()) {
       case FAILED -> ExitCode.INVALID;

@@ -14,6 +14,7 @@ import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.SystemProbe;
+import dev.ordeal.harness.nightly.JunitXml;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Shrinker;
@@ -22,12 +23,16 @@ import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.harness.search.ShutdownHook;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -57,9 +62,9 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
           Doubt.Kind.NOT_RECOVERED, "if the system recovers slowly, raise --set failover",
           Doubt.Kind.FEW_SUCCESSES, "look at the client's errors in the replay's report");
 
-  private final PrintWriter out;
   private final boolean silent;
   private final ExploreLine line;
+  private final Set<String> said = new HashSet<>();
   private final Set<SeedPath> told = new HashSet<>();
 
   private final Consumer<TrialPlan> trials;
@@ -68,16 +73,11 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   private volatile boolean hasTable;
 
   private volatile Optional<SearchPage> saved = Optional.empty();
-  private final ShutdownHook interruption =
-      new ShutdownHook(
-          () ->
-              saved.ifPresent(
-                  page ->
-                      say(FailureTable.of(page, List.of(), List.of("", "result: interrupted")))));
+  private final ShutdownHook interruption = new ShutdownHook(this::interrupted);
 
   ExploreOutput(PrintWriter out, PrintWriter err, boolean silent, Consumer<TrialPlan> trials) {
     this.trials = trials;
-    this.out = out;
+
     this.silent = silent;
     this.line = new ExploreLine(out, err, silent);
     interruption.install();
@@ -89,9 +89,45 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     line.close();
   }
 
+  private void interrupted() {
+    line.close();
+    saved.ifPresent(
+        page ->
+            say(
+                FailureTable.of(
+                    page, unsaid(page.search().notes()), List.of("", "result: interrupted"))));
+  }
+
+  /** Prints the last lines. */
+  void end(SearchSummary summary) {
+    close();
+    say(summary.text(this::unsaid));
+  }
+
+  private synchronized List<String> unsaid(List<String> notes) {
+    return notes.stream()
+        .filter(note -> !said.contains(note) && !said.contains("note: " + note))
+        .toList();
+  }
+
+  @Override
+  public void inTrial(String phase) {
+    line.inTrial(phase);
+  }
+
+  @Override
+  public void endsIn(Duration time) {
+    line.endsIn(time);
+  }
+
+  @Override
+  public void diagnosed(Diagnosis diagnosis) {
+    say("found: " + diagnosis.title());
+  }
+
   /** Says how long the search will take. */
   void limit(SearchPlan plan, boolean measuresCoverage) {
-    hasTable = RecoveryStrategy.trials(plan.space()).isPresent();
+    hasTable = RecoveryStrategy.hasOnlyTable(plan.space());
     List<String> extra = new ArrayList<>();
     plan.known().ifPresent(any -> extra.add("the known scenarios"));
     if (SystemProbe.fits(plan.space())) {
@@ -100,15 +136,19 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     if (measuresCoverage) {
       extra.add("measuring coverage");
     }
-    extra.add("shrinking and explaining each failure");
+    if (!hasTable) {
+      extra.add("shrinking and explaining each failure");
+    }
     say(
-        "trials run for up to %s%s; on top of that: %s"
+        "trials run for up to %s%s%s"
             .formatted(
                 Durations.text(plan.bounds().time()),
                 plan.ending() == SearchPlan.Ending.MAIN_FAULTS
                     ? ", or longer until each service has had the main faults"
                     : "",
-                String.join(", ", extra)));
+                hasTable && extra.isEmpty()
+                    ? ""
+                    : "; on top of that: " + String.join(", ", extra)));
   }
 
   @Override
@@ -119,20 +159,27 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   @Override
   public synchronized void say(String words) {
     if (!silent) {
-      line.clear();
-      out.println(words);
-      out.flush();
+      said.add(words);
+      line.say(words);
     }
   }
 
   @Override
   public synchronized void filled(RecoveryCell cell) {
-    say(cell.line());
+    if (!line.isLive()) {
+      say(cell.line());
+    }
   }
 
   @Override
   public void saved(SearchPage page) {
     saved = Optional.of(page);
+    try {
+      JunitXml.write(page);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    line.table(new RecoveryTable(page.search().recovery()));
   }
 
   @Override
@@ -166,18 +213,15 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   }
 
   @Override
-  public void seen(Failure failure, List<String> drawn, Path directory, String command) {
-    failure(failure, "drawn:  ", drawn, directory, command);
-  }
+  public synchronized void seen(
+      Failure failure, List<String> drawn, Path directory, String command) {
 
-  private synchronized void failure(
-      Failure failure, String label, List<String> settings, Path directory, String command) {
     say(
         failure.name().equals(failure.kind())
             ? failure.kind() + ": " + failure.words()
             : failure.words());
-    if (!settings.isEmpty()) {
-      say(label + String.join(" ", settings));
+    if (!drawn.isEmpty()) {
+      say("drawn:  " + String.join(" ", drawn));
     }
     say("kept in " + directory);
     say("again:  " + command);
@@ -208,17 +252,21 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
       Finding finding, FailureStore.Kept kept, ExplorationSpace space, String command) {
     say("");
     if (kept.shrunk().isEmpty()) {
-      failure(finding.failure(), "", List.of(), kept.directory(), command);
-      say("not shrunk: only the trial as a whole shows it");
+
+      say("not shrunk: only seed %s as a whole shows its failure".formatted(finding.path()));
       return;
     }
     Shrinker.Shrunk shrunk = kept.shrunk().get();
-    failure(
-        shrunk.failure(),
-        shrunk.isMinimal() ? "needs the drawn settings: " : "may need the drawn settings: ",
-        space.drawnSettings(shrunk.scenario().plan()),
-        kept.directory(),
-        command);
+    if (!shrunk.failure().isLike(finding.failure())) {
+      say(shrunk.failure().words());
+    }
+    List<String> drawn = space.drawnSettings(shrunk.scenario().plan());
+    if (!drawn.isEmpty()) {
+      say(
+          (shrunk.isMinimal() ? "needs" : "may need")
+              + " the drawn settings: "
+              + String.join(" ", drawn));
+    }
     if (shrunk.isMinimal()
         && shrunk.scenario().plan().environment().settings().containsKey("shortcuts")) {
       say("with this seed it also needs shortcuts=true, which slows threads that poll");
@@ -245,7 +293,10 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
             .filter(
                 each ->
                     each.shrunk()
-                        .filter(shrunk -> shrunk.scenario().length() <= GLANCE_EVENTS)
+                        .filter(
+                            shrunk ->
+                                shrunk.scenario().length() <= GLANCE_EVENTS
+                                    && shrunk.outcome().diagnoses().isEmpty())
                         .isPresent())
             .max(
                 Comparator.comparing(
@@ -254,7 +305,9 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     if (worst.isPresent()) {
       say(
           "\n"
-              + Files.readString(worst.get().directory().resolve(FailureStore.SCENARIO)).indent(2));
+              + Files.readString(worst.get().directory().resolve(FailureStore.SCENARIO))
+                  .replaceFirst("^(#.*\\R){2}", "")
+                  .indent(2));
     }
   }
 

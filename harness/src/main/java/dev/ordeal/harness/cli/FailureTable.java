@@ -1,12 +1,16 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The lines with which a search ends on the terminal. */
 final class FailureTable {
@@ -22,12 +26,16 @@ final class FailureTable {
     List<String> lines = new ArrayList<>();
     if (!search.recovery().isEmpty()) {
       RecoveryTable recovery = new RecoveryTable(search.recovery());
-      lines.add("\n" + text(recovery));
+      lines.addAll(RecoveryText.table(recovery, Terminal.out()));
       lines.addAll(recovery.remarks());
     }
-    if (!search.failures().isEmpty()) {
+    List<FailureEntry> plain =
+        search.failures().stream()
+            .filter(each -> each.state() != State.NEW || each.diagnoses().isEmpty())
+            .toList();
+    if (!plain.isEmpty()) {
       TextTable table = new TextTable("<state", "<failure", ">trials", "<needs", "<scenario");
-      for (FailureEntry each : search.failures()) {
+      for (FailureEntry each : plain) {
         table.row(
             each.state().word(),
             each.name(),
@@ -43,6 +51,7 @@ final class FailureTable {
         .filter(each -> each.state() != State.NEW && each.state() != State.KNOWN)
         .forEach(each -> lines.add(each.file() + ": " + each.words()));
     notes.forEach(each -> lines.add("note: " + each));
+    lines.addAll(diagnoses(page));
     lines.addAll(summary);
     if (search.count(State.NEW) > 0) {
       lines.add(
@@ -55,10 +64,22 @@ final class FailureTable {
     return String.join("\n", lines);
   }
 
-  private static TextTable text(RecoveryTable recovery) {
-    List<List<String>> rows = recovery.rows();
-    TextTable table = new TextTable(rows.get(0).stream().map("<"::concat).toArray(String[]::new));
-    rows.stream().skip(1).forEach(row -> table.row(row.toArray(String[]::new)));
-    return table;
+  /** Describes each new failure of a stack once, however many cells show it. */
+  private static List<String> diagnoses(SearchPage page) {
+    Set<String> told = new HashSet<>();
+    List<String> lines = new ArrayList<>();
+    for (FailureEntry each : page.search().failures()) {
+      for (Diagnosis diagnosis : each.diagnoses()) {
+        if (each.state().failsBuild() && told.add(diagnosis.group())) {
+          Path run = page.directory().path().resolve(each.run()).normalize();
+          lines.addAll(
+              RecoveryText.failure(
+                  diagnosis,
+                  List.of(new Diagnosis.Line("report", run.resolve("report.html").toString())),
+                  Terminal.out()));
+        }
+      }
+    }
+    return lines;
   }
 }

@@ -28,8 +28,11 @@ import java.util.Map;
  * @param json whether to print one JSON object and nothing else
  */
 record FollowUp(SimulatedFailure failure, TrialSimulator simulator, PrintWriter out, boolean json) {
-  /** Tries the failure on real processes {@code tries} times, and returns the exit code. */
-  int confirm(Confirming confirming, String environment, int tries)
+  /**
+   * Tries the failure on real processes {@code tries} times, or only until it is seen, and returns
+   * the exit code.
+   */
+  int confirm(Confirming confirming, String environment, int tries, boolean endsWhenSeen)
       throws TrialException, IOException {
     say("simulated: " + confirming.failure().words().lines().findFirst().orElse(""));
     ComposeTarget.differences(failure.scenario().plan().target()).forEach(this::say);
@@ -53,6 +56,9 @@ record FollowUp(SimulatedFailure failure, TrialSimulator simulator, PrintWriter 
               .formatted(i, last.outcome().seen() ? "seen" : "not seen", last.outcome().words()));
       last.outcome().differences().forEach(each -> say("  unlike the simulation, " + each));
       say("  " + last.result().run().report());
+      if (endsWhenSeen && last.outcome().seen()) {
+        break;
+      }
     }
     Confirmation confirmation =
         new Confirmation(

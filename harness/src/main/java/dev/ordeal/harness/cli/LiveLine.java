@@ -1,6 +1,8 @@
 package dev.ordeal.harness.cli;
 
 import java.io.PrintWriter;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A status line at the end of the output: on a terminal each new one replaces the last, elsewhere
@@ -38,10 +40,20 @@ final class LiveLine {
   /** Replaces the last line on a terminal; elsewhere prints a new line. */
   void show(String line) {
     if (terminal.present()) {
-      out.print(Terminal.own(ERASE + WRAP_OFF) + terminal.fit(line) + Terminal.own(WRAP_ON + "\r"));
+      show(List.of(line));
     } else {
       out.println(line);
     }
+    out.flush();
+  }
+
+  /** Replaces the last lines on a terminal. */
+  void show(List<String> lines) {
+    String up = lines.size() > 1 ? "\033[" + (lines.size() - 1) + "A" : "";
+    out.print(
+        Terminal.own(ERASE + WRAP_OFF)
+            + lines.stream().map(terminal::fit).collect(Collectors.joining("\n"))
+            + Terminal.own(WRAP_ON + up + "\r"));
     out.flush();
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
@@ -19,13 +20,15 @@ import java.util.TreeMap;
 final class ProgressLine implements TrialListener {
   private static final long EVERY_NANOS = 5_000_000_000L;
 
-  /** How often the details of a step before the trial are printed where there is no terminal. */
+  private static final long OF_STACK_NANOS = 120_000_000_000L;
+
+/** How often the details of a step before the trial are printed where there is no terminal. */
   private static final long DETAIL_EVERY_NANOS = 15_000_000_000L;
 
   private final PrintWriter out;
   private final LiveLine line;
   private String limit = "";
-  private boolean hasLeaders = true;
+  private boolean hasLeaders = true; private boolean isStack;
   private NodeNames names = NodeNames.NONE;
   private Progress last;
   private Progress printed;
@@ -51,7 +54,9 @@ final class ProgressLine implements TrialListener {
     boolean walks = NemesisText.walks(plan);
     limit = walks ? "" : "/" + plan.timeLimit().toSeconds() + " s";
     names = ServicesTarget.namesOf(plan.target());
-    hasLeaders = plan.target().messageProgram().isEmpty();
+    isStack = Judge.of(plan.target()) == Judge.TESTS;
+hasLeaders = !isStack && plan.target().messageProgram().isEmpty();
+if (isStack) { line.say("%s on %s, seed %s%nin %s".formatted(plan.target().description(), plan.environment().name(), plan.seed(), directory)); return; }
     out.printf(
         Locale.ROOT,
         "trial %s: %d %s node%s on %s, %s, %d clients%s, nemesis %s%s, seed %d%n",
@@ -93,8 +98,7 @@ final class ProgressLine implements TrialListener {
         || printed == null
         || !printed.phase().equals(now.phase())
         || !printed.inForce().equals(now.inForce())
-        || now.elapsedNanos() - printed.elapsedNanos() >= EVERY_NANOS) {
-      line.show(line(now));
+        || now.elapsedNanos() - printed.elapsedNanos() >= (isStack ? OF_STACK_NANOS : EVERY_NANOS)) { line.show(line(now));
       printed = now;
     }
     last = now;

@@ -88,7 +88,8 @@ final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--tries",
       paramLabel = "N",
-      description = "How often real processes try a simulated failure (default: 3).")
+      description =
+          "How often real processes try a simulated failure (default: 3; on Docker, only until it is seen).")
   private int tries = 3;
 
   @Option(
@@ -351,7 +352,13 @@ final class ReplayCommand implements Callable<Integer> {
       return OptionalInt.empty();
     }
     return OptionalInt.of(
-        new FollowUp(failure.get(), simulator, out, json).confirm(confirming.get(), on, tries));
+        new FollowUp(failure.get(), simulator, out, json)
+            .confirm(
+                confirming.get(),
+                on,
+                tries,
+                on.equals("docker")
+                    && !spec.commandLine().getParseResult().hasMatchedOption("--tries")));
   }
 
   private Optional<SimulatedFailure> failure()

@@ -14,12 +14,18 @@ import dev.ordeal.report.search.Tried;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The last lines of {@code explore}: its result, what it has tried, and what to do next. */
 record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
-  String text() {
-    List<String> notes = new ArrayList<>(search().notes());
+  /** Only a failure leaves out the notes that were printed before, since those may limit a pass. */
+  String text(UnaryOperator<List<String>> unsaid) {
+    List<String> notes =
+        new ArrayList<>(
+            search().outcome() == SearchRecord.Outcome.FAILED
+                ? unsaid.apply(search().notes())
+                : search().notes());
     // The page lists the untried items.
     ended.plan().map(CoveragePlan.Status::words).ifPresent(notes::remove);
     return FailureTable.of(
@@ -52,7 +58,7 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
 
   private String whyUnknown() {
     if (ended.unfit().isPresent()) {
-      return "the tests cannot judge this stack, as said below the table";
+      return "the stack cannot be judged, as said above";
     }
     if (ended.lacksTime()) {
       return search().tried().trials() == 0

@@ -29,6 +29,8 @@ import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
@@ -110,6 +112,19 @@ public final class Confirming {
           .filter(Hold::isTrap)
           .forEach(trap -> obstacles.add("a fault " + trap.words() + " needs local or docker"));
     }
+    scenario.steps().stream()
+        .filter(
+            step ->
+                !isOfCommands()
+                    && (step instanceof WalkStep.Recreate
+                        || (step.action() instanceof WalkStep.Out out
+                            && out.way() == WalkStep.Way.VANISH)))
+        .forEach(
+            step ->
+                obstacles.add(
+                    "outside of the simulator, '"
+                        + StepText.of(step)
+                        + "' needs tests or test commands"));
     if (isOfCommands() && replayPlan.standstill().isPresent()) {
       obstacles.add("without a client, nothing can watch for " + failure().kind());
     }

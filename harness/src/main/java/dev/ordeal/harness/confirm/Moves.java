@@ -89,7 +89,12 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
         || !(json.get("strike") instanceof Number strike)) {
       return; // This event lists the nodes that never recover; real nodes cannot replay it.
     }
-    if (List.of(WalkStep.Move.WORD, WalkStep.FailDns.WORD).contains(json.get("fault"))) {
+    if (List.of(
+            WalkStep.Move.WORD,
+            WalkStep.FailDns.WORD,
+            WalkStep.Recreate.WORD,
+            WalkStep.Way.VANISH.fault())
+        .contains(json.get("fault"))) {
       return; // Only test commands have these, and their containers take the scenario's steps.
     }
     if (event.operation().f().startsWith("stop-")) {

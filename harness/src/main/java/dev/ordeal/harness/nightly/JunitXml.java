@@ -1,38 +1,84 @@
 package dev.ordeal.harness.nightly;
 
+import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
+import java.io.IOException;
 import java.io.StringWriter;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Writes the result of a nightly run as JUnit XML for CI systems. An invalid trial is a failure,
- * and a harness error or an unknown verdict is an error. Trials that did not run are skipped.
+ * Writes the result of a nightly run or a search as JUnit XML for CI systems. An invalid trial is a
+ * failure, and a harness error or an unknown verdict is an error. Trials that did not run are
+ * skipped.
+ *
+ * <p>This type is internal.
  */
-final class JunitXml {
+public final class JunitXml {
   /** Ant's schema allows no zone and no fraction. */
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private JunitXml() {}
 
+  private interface Suites {
+    void write(XMLStreamWriter xml) throws XMLStreamException;
+  }
+
+  /** A test case of a search; {@code element} is empty if it has passed. */
+  private record Case(
+      String name, Optional<String> element, String type, String message, String detail) {}
+
+  /** Writes {@code junit.xml} beside the page of a search. */
+  public static void write(SearchPage page) throws IOException {
+    page.directory()
+        .write(
+            page.path().resolveSibling("junit.xml"),
+            document(
+                xml ->
+                    search(
+                        xml,
+                        page.search(),
+                        page.search().subject(),
+                        page.directory().started(),
+                        0)));
+  }
+
   static String of(NightResult night) {
+    return document(
+        xml -> {
+          suite(xml, night);
+          for (int i = 0; i < night.searches().size(); i++) {
+            SearchRecord search = night.searches().get(i).search();
+            search(
+                xml,
+                search,
+                night.plan().file().name() + ".search " + search.name(),
+                night.started(),
+                i + 1);
+          }
+        });
+  }
+
+  private static String document(Suites suites) {
     StringWriter text = new StringWriter();
     try {
       XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(text);
       xml.writeStartDocument("UTF-8", "1.0");
       xml.writeCharacters("\n");
       xml.writeStartElement("testsuites");
-      suite(xml, night);
-      for (int i = 0; i < night.searches().size(); i++) {
-        search(xml, night, i);
-      }
+      suites.write(xml);
       xml.writeEndElement();
       xml.writeCharacters("\n");
       xml.writeEndDocument();
@@ -46,7 +92,7 @@ final class JunitXml {
   private static void suite(XMLStreamWriter xml, NightResult night) throws XMLStreamException {
     String name = night.plan().file().name();
     boolean drifts = night.failsOnPerformance();
-    beginSuite(xml, night, name, 0, night.wallNanos());
+    beginSuite(xml, night.started(), name, 0, night.wallNanos());
     attribute(
         xml,
         "tests",
@@ -85,32 +131,41 @@ final class JunitXml {
   }
 
   private static void beginSuite(
-      XMLStreamWriter xml, NightResult night, String name, int id, long nanos)
+      XMLStreamWriter xml, Instant started, String name, int id, long nanos)
       throws XMLStreamException {
     xml.writeStartElement("testsuite");
     attribute(xml, "name", name);
     attribute(xml, "package", name);
     attribute(xml, "id", id);
     attribute(xml, "hostname", "localhost");
-    attribute(xml, "timestamp", TIMESTAMP.format(night.started()));
+    attribute(xml, "timestamp", TIMESTAMP.format(started));
     attribute(xml, "time", seconds(nanos));
   }
 
   /**
-   * A search is a suite with a case for its trials, and one for each failure. Known ones are
-   * skipped.
+   * A search is a suite with a case for its trials, and one for each failure and each cell of its
+   * table. Known ones are skipped.
    */
-  private static void search(XMLStreamWriter xml, NightResult night, int index)
+  private static void search(
+      XMLStreamWriter xml, SearchRecord search, String name, Instant started, int id)
       throws XMLStreamException {
-    SearchRecord search = night.searches().get(index).search();
-    String name = night.plan().file().name() + ".search " + search.name();
+    List<Case> cells = search.recovery().stream().map(cell -> ofCell(cell, search)).toList();
     long nanos = search.millis() * 1_000_000;
-    boolean isError = !search.errors().isEmpty() || !search.ended() || search.lacksVerdicts();
-    beginSuite(xml, night, name, index + 1, nanos);
-    attribute(xml, "tests", search.failures().size() + 1);
-    attribute(xml, "failures", search.count(State.NEW) + search.count(State.BACK_AGAIN));
-    attribute(xml, "errors", search.count(State.NOT_CHECKED) + (isError ? 1 : 0));
-    attribute(xml, "skipped", search.count(State.KNOWN));
+    boolean isError =
+        !search.errors().isEmpty()
+            || !search.ended()
+            || search.lacksVerdicts()
+            || (search.outcome() == SearchRecord.Outcome.UNKNOWN
+                && search.count(State.NOT_CHECKED) == 0);
+    beginSuite(xml, started, name, id, nanos);
+    attribute(xml, "tests", search.failures().size() + 1 + cells.size());
+    attribute(
+        xml,
+        "failures",
+        search.count(State.NEW) + search.count(State.BACK_AGAIN) + count(cells, "failure"));
+    attribute(
+        xml, "errors", search.count(State.NOT_CHECKED) + (isError ? 1 : 0) + count(cells, "error"));
+    attribute(xml, "skipped", search.count(State.KNOWN) + count(cells, "skipped"));
     xml.writeStartElement("properties");
     property(xml, "command", search.command());
     xml.writeEndElement();
@@ -124,6 +179,16 @@ final class JunitXml {
           search.summary());
     }
     xml.writeEndElement();
+    for (Case cell : cells) {
+      begin(xml, name, cell.name, 0);
+      if (cell.element.equals(Optional.of("skipped"))) {
+        xml.writeEmptyElement("skipped");
+        attribute(xml, "message", cell.type + ": " + cell.message);
+      } else if (cell.element.isPresent()) {
+        problem(xml, cell.element.get(), cell.type, cell.message, cell.detail);
+      }
+      xml.writeEndElement();
+    }
     for (FailureEntry each : search.failures()) {
       begin(xml, name, each.file().isEmpty() ? each.fileName() : each.file(), 0);
       String detail = each.line() + "\n" + each.scenario() + "\nto run it again: " + each.command();
@@ -141,6 +206,29 @@ final class JunitXml {
     xml.writeEmptyElement("system-out");
     xml.writeEmptyElement("system-err");
     xml.writeEndElement();
+  }
+
+  /** A failed cell of a search that has not failed shows a known failure. */
+  private static Case ofCell(RecoveryCell cell, SearchRecord search) {
+    Optional<String> element =
+        switch (cell.state()) {
+          case RECOVERED, VALID, CRASH -> Optional.empty();
+          case NOT_TRIED, NO_EFFECT, NO_VERDICT, UNTESTED -> Optional.of("skipped");
+          case UNCLEAR -> Optional.of("error");
+          case DOWNTIME, TWICE, NEVER, LOST, INVALID ->
+              Optional.of(search.outcome() == SearchRecord.Outcome.FAILED ? "failure" : "skipped");
+        };
+    Optional<Diagnosis> diagnosis = cell.diagnoses().stream().findFirst();
+    return new Case(
+        cell.service() + ", " + cell.fault(),
+        element,
+        cell.text(),
+        diagnosis.map(Diagnosis::title).orElse(cell.words()),
+        diagnosis.map(Diagnosis::text).orElse(cell.words()));
+  }
+
+  private static long count(List<Case> cases, String element) {
+    return cases.stream().filter(each -> each.element.equals(Optional.of(element))).count();
   }
 
   private static void trial(XMLStreamWriter xml, String suite, TrialOutcome outcome)

@@ -5,7 +5,7 @@ import java.util.List;
 /** One of the few devices that programs can open. */
 final class Device extends OpenFile {
   static final List<String> NAMES =
-      List.of("/dev/null", "/dev/zero", "/dev/random", "/dev/urandom");
+      List.of("/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom");
 
   Device(Kernel kernel, Inode inode, int flags) {
     super(kernel, inode, flags);
@@ -20,7 +20,10 @@ final class Device extends OpenFile {
 
   @Override
   long write(Call call, IoVector from) {
-    return writes() ? from.length() : Errno.EBADF.result();
+    if (!writes()) {
+      return Errno.EBADF.result();
+    }
+    return inode.name.text().endsWith("full") ? Errno.ENOSPC.result() : from.length();
   }
 
   @Override

@@ -59,6 +59,7 @@ public enum Errno {
   ENOTCONN(107),
   ETIMEDOUT(110),
   ECONNREFUSED(111),
+  EHOSTUNREACH(113),
   EALREADY(114),
   EINPROGRESS(115),
   /** Never reaches a program: the call begins again after the signal's handler, or gets EINTR. */

@@ -142,8 +142,9 @@ final class GeneratedFiles {
 
   /**
    * Returns whether a real machine may have a file that is missing, unlike a process that is gone.
+   * Many tools ask for SELinux, and none needs it.
    */
   static boolean mayBeGap(String path) {
-    return !path.matches("/proc/(\\d+/(task|fd|fdinfo)/)?\\d+|/dev/pts/\\d+");
+    return !path.matches("/proc/(\\d+/(task|fd|fdinfo)/)?\\d+|/dev/pts/\\d+|/sys/fs/selinux");
   }
 }

@@ -3,7 +3,7 @@ package dev.ordeal.simulator.linux;
 /** Gives out the ids of processes and threads. Each is used once. */
 final class ProcessIds {
   /** What Docker gives the child of its own process 1. */
-  private static final int BELOW_INIT = 7;
+  static final int BELOW_INIT = 7;
 
   private int next;
 

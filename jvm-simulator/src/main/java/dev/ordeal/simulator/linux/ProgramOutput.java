@@ -29,7 +29,11 @@ final class ProgramOutput {
   private static final List<String> FATAL_ERRORS =
       List.of("FATAL", "Fatal", "\"fatal\"", "[FTL]", " C | ");
 
-  private static final Pattern THROWN = Pattern.compile("\\w{0,60}[Ee]rror( \\[\\w+])?:");
+  private static final Pattern THROWN =
+      Pattern.compile("(PHP )?(Fatal )?\\w{0,60}[Ee]rror( \\[\\w+])?:");
+  private static final Pattern LAST_OF_TRACE =
+      Pattern.compile("Node\\.js v|thrown in /|#\\d+ \\{main}");
+  private static final Pattern JAVA_FRAME = Pattern.compile("\t(at |\\.\\.\\. \\d)");
 
   private static final Pattern RUBY_FRAME = Pattern.compile("(from )?\\S+:\\d+:in [`'][^']*'");
 
@@ -64,7 +68,9 @@ final class ProgramOutput {
 
   private void read(String printed) {
     String line = printed.strip();
-    if (line.isEmpty() || (line.endsWith("'") && RUBY_FRAME.matcher(line).matches())) {
+    if (line.isEmpty()
+        || JAVA_FRAME.matcher(printed).lookingAt()
+        || (line.endsWith("'") && RUBY_FRAME.matcher(line).matches())) {
       return;
     }
     if (crash != null && crash.endsWith(":")) {
@@ -78,8 +84,8 @@ final class ProgramOutput {
     if (THROWN.matcher(printed).lookingAt()) {
       thrown = Optional.of(line);
     }
-    // After an uncaught error and its stack, Node.js prints its own version last.
-    recent.addFirst(line.startsWith("Node.js v") ? thrown.orElse(line) : line);
+    // After an uncaught error and its stack, Node.js and PHP end with a line that says nothing.
+    recent.addFirst(LAST_OF_TRACE.matcher(line).lookingAt() ? thrown.orElse(line) : line);
     if (recent.size() > RECENT_LINES) {
       recent.removeLast();
     }

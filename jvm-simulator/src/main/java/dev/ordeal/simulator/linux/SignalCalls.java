@@ -126,7 +126,13 @@ final class SignalCalls {
   }
 
   private long kill(Call call, Optional<Signal> sent) {
-    int target = call.intArg(0);
+    // Docker's init passes signals on to its child.
+    int target =
+        call.intArg(0) == LinuxProcess.INIT
+                && kernel instanceof HostKernel host
+                && host.firstProcess() == ProcessIds.BELOW_INIT
+            ? host.firstProcess()
+            : call.intArg(0);
     List<LinuxProcess> receivers =
         kernel.processes().stream()
             .filter(
@@ -139,7 +145,8 @@ final class SignalCalls {
         receivers.stream()
             .filter(each -> call.credentials().maySignal(each.credentials()))
             .toList();
-    sent.ifPresent(signal -> allowed.forEach(each -> each.signals().send(signal)));
+    sent.filter(signal -> target == call.intArg(0) || signal.number() != Signal.SIGKILL)
+        .ifPresent(signal -> allowed.forEach(each -> each.signals().send(signal)));
     return allowed.isEmpty() ? (receivers.isEmpty() ? Errno.ESRCH : Errno.EPERM).result() : 0;
   }
 

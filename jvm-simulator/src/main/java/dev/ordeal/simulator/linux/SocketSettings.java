@@ -141,6 +141,11 @@ final class SocketSettings {
       case TCP_KEEPIDLE -> socket.apply(ExtendedSocketOptions.TCP_KEEPIDLE, first);
       case TCP_KEEPINTVL -> socket.apply(ExtendedSocketOptions.TCP_KEEPINTERVAL, first);
       case TCP_KEEPCNT -> socket.apply(ExtendedSocketOptions.TCP_KEEPCOUNT, first);
+      case TCP_USER_TIMEOUT -> {
+        if (socket instanceof TcpSocket tcp) {
+          tcp.setUserTimeout(first);
+        }
+      }
       default -> {}
     }
   }

@@ -150,6 +150,7 @@ final class TcpSocket extends LinuxSocket {
         switch (port.failure().get()) {
           case REFUSED -> Errno.ECONNREFUSED;
           case TIMED_OUT -> Errno.ETIMEDOUT;
+          case NO_ROUTE -> Errno.EHOSTUNREACH;
           case RESET -> Errno.ECONNRESET;
           case CLOSED_BY_PEER -> Errno.EPIPE;
         });
@@ -207,5 +208,9 @@ final class TcpSocket extends LinuxSocket {
   @Override
   void closed() {
     port.close();
+  }
+
+  void setUserTimeout(int millis) {
+    port.setUserTimeout(millis * 1_000_000L);
   }
 }

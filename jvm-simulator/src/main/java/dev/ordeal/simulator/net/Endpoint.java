@@ -50,7 +50,7 @@ final class Endpoint extends Waiters implements Awaited {
   private Optional<RequestLog> requests = Optional.empty();
 
   /** Why it could not connect. */
-  private String failure;
+  private TcpPort.Failure failure;
 
   /** Whether a time-out is still to be reported, which Linux does to one call only. */
   private boolean timedOut;
@@ -132,8 +132,7 @@ final class Endpoint extends Waiters implements Awaited {
   /** Returns why the connection has broken or never stood. */
   Optional<TcpPort.Failure> failure() {
     if (state == State.FAILED) {
-      return Optional.of(
-          failure.equals(Handshake.REFUSED) ? TcpPort.Failure.REFUSED : TcpPort.Failure.TIMED_OUT);
+      return Optional.of(failure);
     }
     if (reset) {
       return Optional.of(ended ? TcpPort.Failure.CLOSED_BY_PEER : TcpPort.Failure.RESET);
@@ -143,6 +142,11 @@ final class Endpoint extends Waiters implements Awaited {
 
   boolean isConnected() {
     return state == State.CONNECTED;
+  }
+
+  /** Returns whether the peer's host has another address now, so that no packet reaches it. */
+  boolean hasLostPeer() {
+    return remoteHost.hasLeft(peer.local.getAddress());
   }
 
   boolean isConnectedTo(HostNetwork other) {
@@ -162,13 +166,13 @@ final class Endpoint extends Waiters implements Awaited {
     if (to.isUnresolved()) {
       throw new UnknownHostException(to.getHostString());
     }
-    remoteHost = host.find(to.getAddress());
+    remoteHost = host.route(to.getAddress());
     if (remoteHost == null) {
       throw new NoRouteToHostException(
           "No route to host: the simulated network has no " + to.getAddress().getHostAddress());
     }
     remote =
-        to.getAddress().isLoopbackAddress()
+        to.getAddress().isLoopbackAddress() || remoteHost.hasLeft(to.getAddress())
             ? to
             : new InetSocketAddress(remoteHost.address(), to.getPort());
     destination = remote;
@@ -188,6 +192,7 @@ final class Endpoint extends Waiters implements Awaited {
     state = State.CONNECTING;
     unfinished = true;
     host.opened(this);
+    host.attempted(remote.getAddress());
     handshake = new Handshake(this, host, remoteHost);
     handshake.begin();
   }
@@ -235,7 +240,7 @@ final class Endpoint extends Waiters implements Awaited {
     }
   }
 
-  void notEstablished(String reason) {
+  void notEstablished(TcpPort.Failure reason) {
     state = State.FAILED;
     failure = reason;
     changed();
@@ -282,7 +287,11 @@ final class Endpoint extends Waiters implements Awaited {
     }
     if (state == State.FAILED) {
       close(false);
-      throw new ConnectException(failure);
+      throw switch (failure) {
+        case NO_ROUTE -> new NoRouteToHostException("No route to host");
+        case REFUSED -> new ConnectException("Connection refused");
+        default -> new ConnectException("Connection timed out");
+      };
     }
     if (state == State.CONNECTED && unfinished) {
       unfinished = false;

@@ -2,24 +2,33 @@ package dev.ordeal.simulator.net;
 
 /** An attempt to connect. Its request is repeated after 1, 3, 7 and so on seconds. */
 final class Handshake {
-  static final String REFUSED = "Connection refused";
 
   private static final long FIRST_WAIT_NANOS = 1_000_000_000L;
 
   /** Linux's {@code tcp_syn_retries}, which amounts to 127 s. */
   private static final int RETRIES = 6;
 
+  /** Linux asks for a neighbour three times, a second apart. */
+  private static final long ARP_NANOS = 3_000_000_000L;
+
+  /** Before that, it trusts a known neighbour for about 30 s, and waits another 5 s. */
+  private static final long KNOWN_NEIGHBOUR_NANOS = 35_000_000_000L;
+
   private final Endpoint client;
+  private final HostNetwork from;
   private final HostNetwork server;
   private final Link out;
   private final Link back;
   private final SocketTimer timer = new SocketTimer(this::retry);
+  private final SocketTimer arp = new SocketTimer(this::endArp);
+  private boolean awaitsArp;
   private int retries;
   private boolean over;
 
   Handshake(Endpoint client, HostNetwork from, HostNetwork server) {
     this.client = client;
     this.server = server;
+    this.from = from;
     this.out = from.to(server);
     this.back = server.to(from);
   }
@@ -32,11 +41,12 @@ final class Handshake {
   void end() {
     over = true;
     timer.cancel();
+    arp.cancel();
   }
 
   private void retry() {
     if (retries == RETRIES) {
-      fail("Connection timed out");
+      fail(TcpPort.Failure.TIMED_OUT);
     } else {
       retries++;
       timer.set(FIRST_WAIT_NANOS << retries);
@@ -54,10 +64,34 @@ final class Handshake {
   /** Runs at the server. Linux ignores a request while the backlog is full. */
   private void requested() {
     Listener listener = server.listener(client.destination(), client.local().getPort());
-    if (listener == null) {
-      send(back, () -> fail(REFUSED));
+    if (isServerGone()) {
+      beginArp();
+    } else if (listener == null) {
+      send(back, () -> fail(TcpPort.Failure.REFUSED));
     } else if (!over && !listener.isFull()) {
       answer(listener);
+    }
+  }
+
+  private boolean isServerGone() {
+    return from.names().misses(server) || server.hasLeft(client.destination().getAddress());
+  }
+
+  private void beginArp() {
+    if (!over && !awaitsArp) {
+      awaitsArp = true;
+      long known =
+          back.wasUsedAfter(0)
+              ? server.endedAtNanos() + KNOWN_NEIGHBOUR_NANOS - from.internet().now()
+              : 0;
+      arp.set(Math.max(0, known) + ARP_NANOS);
+    }
+  }
+
+  private void endArp() {
+    awaitsArp = false;
+    if (isServerGone()) {
+      fail(TcpPort.Failure.NO_ROUTE);
     }
   }
 
@@ -82,7 +116,7 @@ final class Handshake {
     }
   }
 
-  private void fail(String reason) {
+  private void fail(TcpPort.Failure reason) {
     if (!over) {
       end();
       client.notEstablished(reason);

@@ -83,7 +83,7 @@ public final class HostNames {
               .filter(other -> !areContainers(other) && other.name().equalsIgnoreCase(name))
               .toList();
     }
-    return found.stream().map(HostNetwork::address).toList();
+    return host.internet().shuffled(found.stream().map(HostNetwork::address).toList());
   }
 
   public Optional<String> nameOf(InetAddress address) {
@@ -91,6 +91,11 @@ public final class HostNames {
         .filter(other -> other.address().equals(address))
         .flatMap(other -> areContainers(other) ? containerNames(other) : Stream.of(other.name()))
         .findFirst();
+  }
+
+  /** Returns whether another container is stopped, so that nothing answers at its address. */
+  boolean misses(HostNetwork other) {
+    return areContainers(other) && !other.names().runs.getAsBoolean();
   }
 
   private boolean areContainers(HostNetwork other) {

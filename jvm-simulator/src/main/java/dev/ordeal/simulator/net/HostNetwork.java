@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -46,6 +47,9 @@ public final class HostNetwork {
   /** A host that has connected to a port of this one. */
   public record Caller(String host, int port) {}
 
+  /** The ends of a TCP connection that this host takes to be open. */
+  public record OpenConnection(InetSocketAddress local, InetSocketAddress remote) {}
+
   private final Internet internet;
   private final String name;
   private final int index;
@@ -59,6 +63,9 @@ public final class HostNetwork {
   private final List<DatagramPort> datagramPorts = new ArrayList<>();
   private final HostPorts ports = new HostPorts(endpoints);
   private final List<Caller> callers = new ArrayList<>();
+  private final List<InetAddress> formerAddresses = new ArrayList<>();
+  private final Map<String, Long> attempts = new TreeMap<>();
+  private long endedAtNanos;
   private int nextPort = FIRST_FREE_PORT;
   private boolean down;
   private int window = USUAL_WINDOW;
@@ -103,6 +110,24 @@ public final class HostNetwork {
   public void setAddress(InetAddress other, int bitsOfSubnet) {
     address = other;
     prefixBits = bitsOfSubnet;
+  }
+
+  /** Gives a stopped host another address. Nothing answers at the old one any more. */
+  public void moveTo(InetAddress other) {
+    formerAddresses.add(address);
+    address = other;
+  }
+
+  boolean hasLeft(InetAddress former) {
+    return formerAddresses.contains(former);
+  }
+
+  Internet internet() {
+    return internet;
+  }
+
+  long endedAtNanos() {
+    return endedAtNanos;
   }
 
   /** Returns the length of its subnet's prefix. */
@@ -307,6 +332,22 @@ public final class HostNetwork {
     return List.copyOf(callers);
   }
 
+  public List<OpenConnection> openConnections() {
+    return endpoints.stream()
+        .filter(each -> each.isConnected() && !each.isInputOver() && each.failure().isEmpty())
+        .map(each -> new OpenConnection(each.local(), each.remote()))
+        .toList();
+  }
+
+  /** Returns how often its programs have begun to connect to each address. */
+  public Map<String, Long> attempts() {
+    return new TreeMap<>(attempts);
+  }
+
+  void attempted(InetAddress to) {
+    attempts.merge(to.getHostAddress(), 1L, Long::sum);
+  }
+
   void opened(Endpoint endpoint) {
     endpoints.add(endpoint);
   }
@@ -317,6 +358,12 @@ public final class HostNetwork {
 
   /** Returns the host at this address as this one sees it; null if there is none. */
   HostNetwork find(InetAddress at) {
+    HostNetwork found = route(at);
+    return found == null || found.hasLeft(at) ? null : found;
+  }
+
+  /** The same, but also the host that has left this address. */
+  HostNetwork route(InetAddress at) {
     HostNetwork found = at.isLoopbackAddress() || at.isAnyLocalAddress() ? this : internet.find(at);
     return found != null && names.sees(found) ? found : null;
   }
@@ -366,6 +413,7 @@ public final class HostNetwork {
 
   /** Closes all sockets, as the kernel does when a process ends. */
   public void processEnded() {
+    endedAtNanos = internet.now();
     close(any -> true);
   }
 

@@ -4,6 +4,7 @@ import dev.ordeal.simulator.thread.ThreadLoop;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -13,12 +14,14 @@ public final class Internet {
 
   private final ThreadLoop loop;
   private final SplittableRandom random;
+  private final SplittableRandom orderOfNames;
   private final List<HostNetwork> hosts = new ArrayList<>();
 
   /** Creates a network without hosts; the seed decides how long packets travel. */
   public Internet(ThreadLoop loop, long seed) {
     this.loop = loop;
     this.random = new SplittableRandom(seed);
+    this.orderOfNames = new SplittableRandom(~seed);
   }
 
   /** Adds a host; the first has the address 10.0.0.1. */
@@ -49,10 +52,10 @@ public final class Internet {
     }
   }
 
-  /** Returns the host with this address; null if there is none. */
+  /** Returns the host that has or had this address; null if there is none. */
   HostNetwork find(InetAddress address) {
     for (HostNetwork host : hosts) {
-      if (host.address().equals(address)) {
+      if (host.address().equals(address) || host.hasLeft(address)) {
         return host;
       }
     }
@@ -73,6 +76,19 @@ public final class Internet {
   public String nameOf(InetAddress address) {
     HostNetwork host = find(address);
     return host == null ? null : host.name();
+  }
+
+  long now() {
+    return loop.now();
+  }
+
+  /** Returns the addresses of a name in a new order, as Docker's name server does. */
+  List<InetAddress> shuffled(List<InetAddress> addresses) {
+    List<InetAddress> all = new ArrayList<>(addresses);
+    for (int i = all.size() - 1; i > 0; i--) {
+      Collections.swap(all, i, orderOfNames.nextInt(i + 1));
+    }
+    return all;
   }
 
   List<HostNetwork> hosts() {

@@ -8,6 +8,7 @@ import static jdk.net.ExtendedSocketOptions.TCP_KEEPINTERVAL;
 import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.net.SocketOption;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /** Probes a connection on which nothing arrives, if its program has asked for that. */
@@ -56,12 +57,12 @@ final class KeepAlive {
       timer.set(nanos(TCP_KEEPIDLE));
     } else if (untilIdle() > 0) {
       timer.set(untilIdle());
-    } else if (unanswered >= Math.max(1, endpoint.options().get(TCP_KEEPCOUNT))) {
+    } else if (givesUp()) {
       endpoint.timeOut();
       if (link.isOpen()) {
         endpoint.sendReset();
       }
-    } else if (link.answersProbe()) {
+    } else if (!endpoint.hasLostPeer() && link.answersProbe()) {
       heard();
       endpoint.probePeer();
       timer.set(untilIdle());
@@ -69,6 +70,13 @@ final class KeepAlive {
       unanswered++;
       timer.set(nanos(TCP_KEEPINTERVAL));
     }
+  }
+
+  private boolean givesUp() {
+    OptionalLong limit = endpoint.options().userTimeout();
+    return limit.isPresent()
+        ? unanswered > 0 && loop.now() - lastHeard >= limit.getAsLong()
+        : unanswered >= Math.max(1, endpoint.options().get(TCP_KEEPCOUNT));
   }
 
   private long untilIdle() {

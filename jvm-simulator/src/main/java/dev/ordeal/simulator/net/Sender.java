@@ -4,6 +4,7 @@ import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Sends the packets of one side of a connection in order, repeats them, and gives up when Linux
@@ -27,6 +28,7 @@ final class Sender {
   private final List<Runnable> waiting = new ArrayList<>();
 
   private long lastArrival;
+  private long waitedNanos;
   private boolean stalled;
   private boolean acknowledgementLost;
   private int retries;
@@ -64,12 +66,14 @@ final class Sender {
       return;
     }
     expectAcknowledgement();
-    if (!waiting.isEmpty() || (stalled && link.backsOff() && (!link.isOpen() || retries > 0))) {
+    if (!waiting.isEmpty()
+        || endpoint.hasLostPeer()
+        || (stalled && link.backsOff() && (!link.isOpen() || retries > 0))) {
       waiting.add(packet);
     } else if (link.holdsPackets()) {
       link.hold(
           () -> {
-            if (before == discards) {
+            if (before == discards && !endpoint.hasLostPeer()) {
               packet.run();
             }
           });
@@ -81,11 +85,12 @@ final class Sender {
 
   /** Begins to count retries if no acknowledgement can come. */
   void expectAcknowledgement() {
-    if (!stalled && !link.isOpenBothWays()) {
+    if (!stalled && !reachesPeer()) {
       stalled = true;
       retries = 0;
       link.stalled().add(this);
-      timer.set(Link.RETRANSMISSION_NANOS);
+      waitedNanos = 0;
+      awaitRetry();
     }
   }
 
@@ -93,19 +98,38 @@ final class Sender {
     return stalled;
   }
 
+  private boolean reachesPeer() {
+    return link.isOpenBothWays() && !endpoint.hasLostPeer();
+  }
+
+  private void awaitRetry() {
+    long usual =
+        Math.min(Link.RETRANSMISSION_NANOS << Math.min(retries, RETRIES), LONGEST_WAIT_NANOS);
+    long nanos =
+        Math.min(usual, endpoint.options().userTimeout().orElse(Long.MAX_VALUE) - waitedNanos);
+    waitedNanos += nanos;
+    timer.set(nanos);
+  }
+
   private void retry() {
-    if (retries >= (link.backsOff() && endpoint.isOrphan() ? ORPHAN_RETRIES : RETRIES)) {
+    OptionalLong limit = endpoint.options().userTimeout();
+    if (limit.isPresent()
+        ? waitedNanos >= limit.getAsLong()
+        : retries >= (link.backsOff() && endpoint.isOrphan() ? ORPHAN_RETRIES : RETRIES)) {
       endpoint.timeOut();
-    } else if (link.isOpenBothWays()) {
+    } else if (reachesPeer()) {
       resume();
     } else {
       retries++;
-      timer.set(Math.min(Link.RETRANSMISSION_NANOS << retries, LONGEST_WAIT_NANOS));
+      awaitRetry();
     }
   }
 
   /** Delivers what has waited, now that the link is open both ways. */
   void resume() {
+    if (endpoint.hasLostPeer()) {
+      return;
+    }
     List<Runnable> packets = List.copyOf(waiting);
     if (acknowledgementLost) {
       endpoint.probePeer();

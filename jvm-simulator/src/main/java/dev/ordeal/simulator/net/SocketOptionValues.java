@@ -12,6 +12,7 @@ import java.net.StandardSocketOptions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import jdk.net.ExtendedSocketOptions;
 
@@ -54,6 +55,7 @@ final class SocketOptionValues {
   private final Map<String, Object> values = new HashMap<>();
   private Set<SocketOption<?>> supported = SUPPORTED;
   private Runnable changed = () -> {};
+  private OptionalLong userTimeout = OptionalLong.empty();
   private boolean hasIpv6 = true;
 
   /**
@@ -113,6 +115,7 @@ final class SocketOptionValues {
     copy.values.putAll(values);
     copy.hasIpv6 = hasIpv6;
     copy.owner = owner;
+    copy.userTimeout = userTimeout;
     return copy;
   }
 
@@ -124,6 +127,15 @@ final class SocketOptionValues {
     set(ExtendedSocketOptions.TCP_KEEPIDLE, PROBE_SECONDS);
     set(ExtendedSocketOptions.TCP_KEEPINTERVAL, PROBE_SECONDS);
     set(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
+  }
+
+  void setUserTimeout(long nanos) {
+    userTimeout = nanos > 0 ? OptionalLong.of(nanos) : OptionalLong.empty();
+  }
+
+  /** Returns how long a packet may stay unanswered, if the program has said so. */
+  OptionalLong userTimeout() {
+    return userTimeout;
   }
 
   <T> T get(SocketOption<T> option) {

@@ -18,7 +18,8 @@ public final class TcpPort {
     TIMED_OUT,
     RESET,
     /** The peer has closed it in order, and has answered later data with a reset. */
-    CLOSED_BY_PEER
+    CLOSED_BY_PEER,
+    NO_ROUTE
   }
 
   private final HostNetwork host = HostNetwork.here();
@@ -50,6 +51,11 @@ public final class TcpPort {
     if (SocketOptionValues.SUPPORTED.contains(option)) {
       endpoint.options().set(option, value);
     }
+  }
+
+  /** Sets {@code TCP_USER_TIMEOUT}; zero turns it off. */
+  public void setUserTimeout(long nanos) {
+    endpoint.options().setUserTimeout(nanos);
   }
 
   /** Keeps the wildcard address from standing for {@code ::1} too. */

@@ -1,11 +1,13 @@
 package dev.ordeal.report.page;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.report.RunConfiguration;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.confirmed.Versions;
 import dev.ordeal.report.log.LogLine;
+import dev.ordeal.report.search.Diagnosis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -146,6 +148,10 @@ record Account(
     }
   }
 
+  Optional<Diagnosis> diagnosis() {
+    return told.failed() ? StackFailure.of(told).diagnosis() : Optional.empty();
+  }
+
   boolean isShrunk() {
     return !told.equals(trial);
   }
@@ -165,6 +171,7 @@ record Account(
   /** Returns whether {@code ordeal explain} could add suspects. */
   boolean canBeExplained() {
     return story.isPresent()
+        && diagnosis().isEmpty()
         && suspects.isEmpty()
         && trial.trial().path("environment").asText("").equals("sim")
         && !trial.isTest();
@@ -208,6 +215,9 @@ record Account(
     }
     if (told.isTest() && told.events().broken().isEmpty()) {
       return "The test passes under all faults that it allows.";
+    }
+    if (RunConfiguration.isOfStack(told.trial())) {
+      return "The stack recovers from a fault by itself, and finishes the work that it has accepted.";
     }
     if (told.counterexample().isObject()) {
       return "Each operation takes effect at one moment between its call and its answer"

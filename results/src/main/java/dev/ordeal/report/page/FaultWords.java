@@ -24,6 +24,8 @@ final class FaultWords {
           case "power" -> "Cut the power of " + what;
           case "vanish" -> "Let " + what + " vanish, without a word to its peers";
           case "wipe" -> "Kill and wipe " + what;
+          case "recreate" -> "Give " + what + " a new container";
+          case "move" -> "Give " + what + " a new address";
           case "pause" -> "Pause " + what;
           case "fail-dns" -> "Drop the name look-ups of " + what;
           case "reset" -> "Reset the connections of " + what;

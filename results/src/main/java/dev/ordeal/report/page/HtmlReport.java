@@ -3,11 +3,13 @@ package dev.ordeal.report.page;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunFigures;
+import dev.ordeal.report.search.Diagnosis;
 import gg.jte.html.HtmlInterceptor;
 import gg.jte.html.HtmlTemplateOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -24,6 +26,7 @@ public final class HtmlReport {
   /** The sections about the failure. They show the shrunk scenario if there is one. */
   private static final List<Section> OF_FAILURE =
       List.of(
+          told("seen", "What was seen", JteseenGenerated::render),
           told("transactions", "Contradiction", JtetransactionsGenerated::render),
           new Section("story", "What happened", JtestoryGenerated::render),
           new Section("suspects", "Suspects", JtesuspectsGenerated::render),
@@ -56,6 +59,8 @@ public final class HtmlReport {
 
   /** The sections with success rates, which a simulation test does not have. */
   private static final Set<String> OF_CLIENTS = Set.of("glance", "availability");
+
+  private static final Set<String> FIRST_OF_STACK = Set.of("seen", "time");
 
   private HtmlReport() {}
 
@@ -117,6 +122,9 @@ public final class HtmlReport {
       run.write(markdown(run), MarkdownReport.of(account, account.story().get()));
       run.write(mergedLog(run), account.log().text(account.fromNanos(), account.toNanos()));
     }
+    if (account.diagnosis().isPresent()) {
+      StackFailure.writeFixes(run);
+    }
     run.write(run.report(), page(account));
     return run.report();
   }
@@ -158,19 +166,28 @@ public final class HtmlReport {
 
   /** Returns the whole page. */
   static String page(Account account) throws IOException {
+    boolean isStack = account.diagnosis().isPresent();
     List<RenderedSection> sections =
         (account.told().failed()
                 ? Stream.of(OF_FAILURE, OVERVIEW, TABLES)
                 : Stream.of(OVERVIEW, OF_FAILURE, TABLES))
             .flatMap(List::stream)
             .filter(section -> !account.trial().isTest() || !OF_CLIENTS.contains(section.id()))
+            .sorted(
+                Comparator.comparing(
+                    section -> !(isStack && FIRST_OF_STACK.contains(section.id()))))
             .map(section -> section.render(account))
             .filter(section -> !section.isEmpty())
             .toList();
     VerdictHeader verdict = VerdictHeader.of(account.told());
     String title =
         Stream.of(
-                verdict.title().toLowerCase(Locale.ROOT), account.system(), account.trial().name())
+                account
+                    .diagnosis()
+                    .map(Diagnosis::title)
+                    .orElse(verdict.title().toLowerCase(Locale.ROOT)),
+                account.system(),
+                account.trial().name())
             .filter(each -> !each.isEmpty())
             .collect(Collectors.joining(" · "));
     return PageLayout.of(title, "Times are seconds since the trial began.")

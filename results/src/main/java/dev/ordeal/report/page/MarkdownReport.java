@@ -6,6 +6,7 @@ import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.confirmed.Versions;
 import dev.ordeal.report.log.LogLine;
 import dev.ordeal.report.log.SuspectRanking;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.secret.Secrets;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +45,12 @@ final class MarkdownReport {
 
   private void head() {
     VerdictHeader verdict = VerdictHeader.of(account.told());
-    paragraph("# " + plain(account.system() + ": " + verdict.headline()));
+    paragraph(
+        "# "
+            + plain(
+                account.system()
+                    + ": "
+                    + account.diagnosis().map(Diagnosis::title).orElse(verdict.headline())));
     paragraph("**The promise.** " + plain(account.promise()));
     String words = account.told().counterexample().path("words").asText(verdict.reason());
     paragraph(
@@ -53,6 +59,7 @@ final class MarkdownReport {
                 Quantities.count(account.told().nodes().size(), "node"),
                 account.place(),
                 plain(words)));
+    account.diagnosis().map(Diagnosis::text).ifPresent(this::code);
   }
 
   private void notes() {

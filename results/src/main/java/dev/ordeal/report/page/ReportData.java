@@ -166,7 +166,7 @@ record ReportData(
   }
 
   /** Stops silently at an unreadable line, which the first reading has already reported. */
-  private static void readAgain(Path file, Consumer<Event> events) {
+  static void readAgain(Path file, Consumer<Event> events) {
     try (HistoryReader reader = JsonlHistory.open(file)) {
       for (Event event = reader.next(); event != null; event = reader.next()) {
         events.accept(event);

@@ -1,6 +1,9 @@
 package dev.ordeal.report.search;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -15,6 +18,7 @@ import java.util.Locale;
  * @param scenario the text of its scenario
  * @param run a failing run, relative to the directory of the search
  * @param command says whether it still fails
+ * @param diagnoses one if the tests of a stack have judged it
  */
 public record FailureEntry(
     State state,
@@ -26,7 +30,24 @@ public record FailureEntry(
     String file,
     String scenario,
     String run,
-    String command) {
+    String command,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Diagnosis> diagnoses) {
+
+  /** Creates one without a diagnosis. */
+  public FailureEntry(
+      State state,
+      String name,
+      String expectation,
+      String words,
+      String needs,
+      long trials,
+      String file,
+      String scenario,
+      String run,
+      String command) {
+    this(state, name, expectation, words, needs, trials, file, scenario, run, command, List.of());
+  }
+
   /** What it means for the team, the most urgent first. */
   public enum State {
     NEW,
@@ -53,7 +74,8 @@ public record FailureEntry(
 
   /** Returns its name, with its file if it has one. */
   public String title() {
-    return file.isEmpty() ? name : name + " (" + file + ")";
+    String title = diagnoses.stream().map(Diagnosis::title).findFirst().orElse(name);
+    return file.isEmpty() ? title : title + " (" + file + ")";
   }
 
   /** Returns its state, title and needs in one line. */
@@ -73,6 +95,16 @@ public record FailureEntry(
 
   FailureEntry with(long allTrials, String otherRun) {
     return new FailureEntry(
-        state, name, expectation, words, needs, allTrials, file, scenario, otherRun, command);
+        state,
+        name,
+        expectation,
+        words,
+        needs,
+        allTrials,
+        file,
+        scenario,
+        otherRun,
+        command,
+        diagnoses);
   }
 }

@@ -1,5 +1,7 @@
 package dev.ordeal.report.search;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,9 @@ import java.util.function.BinaryOperator;
  * @param millis the longest time to recovery
  * @param words the verdict of its worst trial
  * @param wrongItems how many of the {@code items} of that trial were lost or doubled
+ * @param detail a few words for the table, such as {@code 3 dropped}
+ * @param diagnoses at most one
+ * @param caveats how the result may differ on Docker
  */
 public record RecoveryCell(
     String service,
@@ -23,9 +28,12 @@ public record RecoveryCell(
     long millis,
     String words,
     int wrongItems,
-    int items) {
+    int items,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) String detail,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Diagnosis> diagnoses,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> caveats) {
   public RecoveryCell(String service, String fault, State state, long millis, String words) {
-    this(service, fault, state, millis, words, 0, 0);
+    this(service, fault, state, millis, words, 0, 0, "", List.of(), List.of());
   }
 
   /** From the least to the most telling. */
@@ -34,26 +42,50 @@ public record RecoveryCell(
     NO_EFFECT,
     NO_VERDICT,
     RECOVERED,
+    /** The checker of a target or of test commands found nothing. */
+    VALID,
     /** The tests passed while the service was down. */
     UNTESTED,
     CRASH,
     UNCLEAR,
+    DOWNTIME,
     TWICE,
     NEVER,
-    LOST
+    LOST,
+    INVALID;
+
+    public boolean isFailure() {
+      return compareTo(DOWNTIME) >= 0;
+    }
   }
 
   /** Returns the cells of two lists, with the more telling one of each pair. */
   public static List<RecoveryCell> merged(List<RecoveryCell> some, List<RecoveryCell> others) {
     Map<List<String>, RecoveryCell> all = new LinkedHashMap<>();
     for (RecoveryCell each : Tried.both(some, others)) {
-      all.merge(
-          List.of(each.service, each.fault),
-          each,
-          BinaryOperator.maxBy(
-              Comparator.comparing(RecoveryCell::state).thenComparingLong(RecoveryCell::millis)));
+      all.merge(List.of(each.service, each.fault), each, RecoveryCell::worse);
     }
     return List.copyOf(all.values());
+  }
+
+  private RecoveryCell worse(RecoveryCell other) {
+    RecoveryCell told =
+        BinaryOperator.maxBy(
+                Comparator.comparing(RecoveryCell::state)
+                    .thenComparing(each -> !each.detail.isEmpty())
+                    .thenComparingLong(RecoveryCell::millis))
+            .apply(this, other);
+    return new RecoveryCell(
+        service,
+        fault,
+        told.state,
+        state == other.state ? Math.max(millis, other.millis) : told.millis,
+        told.words,
+        told.wrongItems,
+        told.items,
+        told.detail,
+        told.diagnoses,
+        told.caveats);
   }
 
   public String line() {
@@ -62,21 +94,23 @@ public record RecoveryCell(
 
   /** Returns its entry in the table. */
   public String text() {
-    return switch (state) {
-      case RECOVERED -> (millis / 1_000 + 1) + " s";
-      case NEVER -> state.name();
-      case LOST, TWICE -> state.name() + " " + wrongItems + " of " + items;
-      default -> state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    };
+    String result =
+        switch (state) {
+          case RECOVERED -> (millis / 1_000 + 1) + " s" + (detail.isEmpty() ? "" : ", " + detail);
+          case NEVER -> state.name();
+          case DOWNTIME, INVALID -> detail.toUpperCase(Locale.ROOT);
+          case LOST, TWICE -> state.name() + " " + wrongItems + " of " + items;
+          default -> state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        };
+    return caveats.isEmpty() ? result : result + " *";
   }
 
   /** Returns the style of its badge. */
   public String tone() {
     return switch (state) {
-      case RECOVERED -> "good";
-      case NEVER, LOST, TWICE -> "bad";
+      case RECOVERED, VALID -> "good";
       case NOT_TRIED, NO_EFFECT -> "plain";
-      default -> "doubtful";
+      default -> state.isFailure() ? "bad" : "doubtful";
     };
   }
 }

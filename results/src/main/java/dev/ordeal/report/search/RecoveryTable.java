@@ -17,14 +17,23 @@ import java.util.stream.Collectors;
  */
 public record RecoveryTable(List<RecoveryCell> cells) {
   /** The columns that a pass needs. */
-  public static final List<String> MAIN_FAULTS = List.of("kill", "restart", "outage");
+  public static final List<String> MAIN_FAULTS = List.of("kill", "restart", "outage", "replace");
 
   public List<String> services() {
     return cells.stream().map(RecoveryCell::service).distinct().toList();
   }
 
+  /** Returns the columns in which a cell was tried. */
   public List<String> faults() {
-    return cells.stream().map(RecoveryCell::fault).distinct().toList();
+    return cells.stream()
+        .map(RecoveryCell::fault)
+        .distinct()
+        .filter(
+            fault ->
+                cells.stream()
+                    .anyMatch(
+                        each -> each.fault().equals(fault) && each.state() != State.NOT_TRIED))
+        .toList();
   }
 
   /** Returns a cell; empty if that fault cannot hit that service. */
@@ -96,13 +105,19 @@ public record RecoveryTable(List<RecoveryCell> cells) {
         || (!cells.isEmpty() && count(State.UNTESTED) == services().size());
   }
 
-  /** Explains the cells that hold neither a time nor "no effect", the worst first. */
+  /**
+   * Explains the cells that hold more than a time, and are not listed as failures, the worst first.
+   */
   public List<String> remarks() {
     List<String> lines = new ArrayList<>();
     cells.stream()
         .filter(
             each ->
-                !List.of(State.RECOVERED, State.NO_EFFECT, State.NOT_TRIED).contains(each.state()))
+                each.diagnoses().isEmpty()
+                    && each.state() != State.INVALID
+                    && (!each.detail().isEmpty()
+                        || !List.of(State.RECOVERED, State.VALID, State.NO_EFFECT, State.NOT_TRIED)
+                            .contains(each.state())))
         .sorted(Comparator.comparing(RecoveryCell::state).reversed())
         .collect(
             Collectors.groupingBy(
@@ -111,6 +126,10 @@ public record RecoveryTable(List<RecoveryCell> cells) {
                 Collectors.mapping(
                     each -> each.service() + ", " + each.fault(), Collectors.joining("; "))))
         .forEach((words, places) -> lines.add(places + ": " + words));
+    cells.stream()
+        .flatMap(each -> each.caveats().stream())
+        .distinct()
+        .forEach(words -> lines.add("* " + words));
     untried().ifPresent(words -> lines.add(words + "."));
     return lines;
   }

@@ -28,7 +28,8 @@ public final class SecretFiles {
   /** A very long line is read in pieces. */
   private static final Pattern LINE = Pattern.compile("[^\\n]{1,1000000}+\\n?|\\n");
 
-  private static final Pattern WITHOUT_OPERATIONS = Pattern.compile("(?m)^(#|target |workload ).*");
+  private static final Pattern WITHOUT_OPERATIONS =
+      Pattern.compile("(?m)^(#|target |stack |workload ).*");
   private static final Pattern SETTING =
       Pattern.compile("(?<= )([\\w.-]++)=(\\d++(?!\\S)|\"(?:[^\"\\\\]++|\\\\.)*+\")");
 

@@ -11,12 +11,15 @@ import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.nemesis.HealedCore;
 import dev.ordeal.nemesis.NemesisStep;
+import dev.ordeal.nemesis.ProcessFault;
 import dev.ordeal.nemesis.Schedule;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.report.secret.Secrets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,6 +38,9 @@ public final class NemesisProcess {
    * An injection limits itself to seconds; one that takes longer than this is reported as refused.
    */
   private static final long VERB_LIMIT_NANOS = 60_000_000_000L;
+
+  /** A shutdown takes as long as the grace period of its container. */
+  private static final long SHUTDOWN_LIMIT_NANOS = 120 * VERB_LIMIT_NANOS;
 
   /** The event that names the nodes that do not recover. */
   public static final String CORE = "heal-core";
@@ -63,7 +69,7 @@ public final class NemesisProcess {
   private Heal losses;
   private Scheduler.Timer wake;
   private boolean closed;
-  private long changedAtNanos;
+  private final NavigableSet<Long> changes = new TreeSet<>(Set.of(0L));
   private int highestNumber;
 
   public NemesisProcess(Scheduler scheduler, Recorder recorder, Cluster cluster) {
@@ -104,7 +110,12 @@ public final class NemesisProcess {
 
   /** Returns when a fault last began or ended, in the scheduler's time. */
   public long changedAtNanos() {
-    return changedAtNanos;
+    return changes.last();
+  }
+
+  /** Returns when a fault first began or ended from this time on; that time if none has. */
+  public long firstChangeSince(long nanos) {
+    return Objects.requireNonNullElse(changes.ceiling(nanos), nanos);
   }
 
   /** Returns the highest number that a caller has given to a fault. */
@@ -256,7 +267,7 @@ public final class NemesisProcess {
       Function<Cluster, CompletionStage<Evidence>> verbOnCluster,
       Runnable afterwards) {
     Map<String, Object> value = new LinkedHashMap<>();
-    changedAtNanos = scheduler.now();
+    changes.add(scheduler.now());
     value.put("strike", number);
     value.put("fault", injection.family());
     value.put("what", injection.what());
@@ -292,7 +303,9 @@ public final class NemesisProcess {
       Consumer<Evidence> afterwards) {
     await(
         effect,
-        VERB_LIMIT_NANOS,
+        ProcessFault.Kind.SHUTDOWN.word().equals(value.get("fault"))
+            ? SHUTDOWN_LIMIT_NANOS
+            : VERB_LIMIT_NANOS,
         (seen, failure) -> {
           Evidence evidence =
               failure == null

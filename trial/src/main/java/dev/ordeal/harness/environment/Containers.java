@@ -1,5 +1,7 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.nemesis.Evidence;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,9 @@ public interface Containers {
 
   /** How much of the end of a real program's output is kept. */
   int OUTPUT_CHARS = 1 << 20;
+
+  /** How many of the last lines of a container are searched for evidence. */
+  int LOG_LINES = 50_000;
 
   /** Returns the variables that make every process write to {@link #SDK_FILE} in a folder. */
   static Map<String, String> sdkVariables(String folder) {
@@ -61,6 +66,42 @@ public interface Containers {
 
   /** Kills the containers of any service, at the end of a trial. */
   void killForGood(String service);
+
+  /**
+   * Replaces the container of a stopped node as Compose does, with the image of {@code upgrade-to}
+   * if that is for it.
+   *
+   * @return the files that the old one had written outside of its volumes
+   */
+  CompletionStage<List<String>> recreate(String node);
+
+  /** Kills a node so that no peer hears of it. */
+  CompletionStage<Evidence> silentKill(String node);
+
+  /**
+   * A line of a container's output, which may hold secrets. Its time is that of the trial's loop.
+   */
+  record LogEntry(long nanos, String text) {}
+
+  /** Returns what the containers of a service have printed. */
+  List<LogEntry> log(String service);
+
+  /** An established TCP connection, as one of its ends sees it. */
+  record Socket(HostPort local, HostPort remote) {}
+
+  /**
+   * The network of a running container.
+   *
+   * @param attempts counts its tries to connect to each address, since some earlier time
+   */
+  record Traffic(
+      String service, List<String> addresses, List<Socket> sockets, Map<String, Long> attempts) {}
+
+  /**
+   * Looks at all containers whose network can be seen. From now on, it counts the attempts to reach
+   * them and these addresses.
+   */
+  List<Traffic> traffic(List<String> formerAddresses);
 
   /** Gives a stopped node an address that no container has had, and returns it. */
   String move(String node);

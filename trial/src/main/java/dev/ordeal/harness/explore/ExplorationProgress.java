@@ -60,7 +60,7 @@ public record ExplorationProgress(
   /** Returns the counts for a status line. */
   public String status() {
     return seeds == 0
-        ? "still in the first trial"
+        ? "in the first trial"
         : "%s, %s failed".formatted(Phrases.count(seeds, "trial"), failed);
   }
 

@@ -255,6 +255,11 @@ public record ExplorationSpace(
     return withWorld(StartDate.setting(target, world));
   }
 
+  /** Returns the same space for another form of its target. */
+  public ExplorationSpace with(Target other) {
+    return new ExplorationSpace(other, workload, known, nemesis, faults, nodes, world, hasActions);
+  }
+
   ExplorationSpace withWorld(Map<String, Object> settings) {
     Map<String, Object> all = new TreeMap<>(world);
     all.putAll(settings);
@@ -497,10 +502,13 @@ public record ExplorationSpace(
 
   /** Returns the command that replays a trial, without its seed. */
   public String replayCommand() {
-    StringBuilder command = new StringBuilder(Shell.ordeal("replay", "--target", target.name()));
+    boolean isStack = judge() == Judge.TESTS;
+    StringBuilder command =
+        new StringBuilder(
+            isStack ? Shell.ordeal("replay") : Shell.ordeal("replay", "--target", target.name()));
     bug().ifPresent(bug -> command.append(" --plant ").append(bug));
     boolean isUsual = usualWorkload(target, bug().orElse(null)).equals(RegisterWorkload.NAME);
-    if (!isUsual || !workload.name().equals(RegisterWorkload.NAME)) {
+    if (!isStack && (!isUsual || !workload.name().equals(RegisterWorkload.NAME))) {
       command.append(" --workload ").append(workload.name());
     }
     Map<String, Object> settings = new LinkedHashMap<>(target.settings().changes());
@@ -515,7 +523,7 @@ public record ExplorationSpace(
           .filter(target.settings()::isGiven)
           .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
     }
-    settings.remove(PLANT);
+    settings.remove(PLANT); if (isStack) { settings.remove(ComposeTarget.SERVING); }
     if (ComposeTarget.of(target).isPresent()) {
       ComposeTarget.RECORDED.forEach(settings::remove);
       for (String option : ComposeTarget.OPTIONS) {

@@ -84,7 +84,7 @@ public final class Explorer {
   /** Prepares an exploration that runs its trials with this simulator. */
   public Explorer(ExplorationSpace space, Bounds bounds, Corpus corpus, TrialSimulator simulator) {
     this(
-        RecoveryStrategy.trials(space).isPresent()
+        RecoveryStrategy.hasOnlyTable(space)
             ? new RecoveryStrategy(space, corpus, bounds.firstSeed())
             : new ClusterStrategy(space, corpus, bounds),
         bounds,
@@ -459,7 +459,9 @@ public final class Explorer {
 
   private synchronized boolean isNew(SeedPath path, Failure failure) {
     return isWanted.test(path, failure)
-        && findings.stream().map(Finding::failure).noneMatch(failure::isLike);
+        && findings.stream()
+            .noneMatch(
+                each -> failure.isLike(each.failure()) && !strategy.areApart(path, each.path()));
   }
 
   private synchronized ExplorationProgress progress() {

@@ -351,6 +351,10 @@ public final class FailureStore {
         .flatMap(failure -> failure.words().lines().findFirst())
         .ifPresent(title::add);
     shrunk.outcome().run().ifPresent(done -> title.addAll(done.course().races().inWords()));
+    if (!shrunk.outcome().diagnoses().isEmpty()) {
+      title.clear();
+      title.add(shrunk.outcome().diagnoses().get(0).title());
+    }
     RunDirectory run = stored.get(path).run();
     try {
       run.write(run.path().resolve(SCENARIO), ScenarioText.of(shrunk.scenario(), title));

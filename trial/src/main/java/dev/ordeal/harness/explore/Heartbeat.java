@@ -8,12 +8,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Prints a status line whenever a long task has been silent for ten seconds. Thread-safe.
+ * Prints a status line whenever a long task has been silent for a while. Thread-safe.
  *
  * <p>This type is internal.
  */
 public final class Heartbeat implements AutoCloseable {
-  private static final long QUIET_NANOS = 10_000_000_000L;
+  private static final long QUIET_NANOS = 30_000_000_000L;
   private static final long TICK_MILLIS = 1_000;
 
   private final Timer ticker = new Timer("ordeal-status", /* isDaemon= */ true);
@@ -59,7 +59,7 @@ public final class Heartbeat implements AutoCloseable {
     status = words;
   }
 
-  /** Restarts the ten seconds; call it after printing anything else. */
+  /** Restarts the wait; call it after printing anything else. */
   public synchronized void postpone() {
     printedNanos = clock.getAsLong();
   }

@@ -10,7 +10,6 @@ import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
-import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkText;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -45,24 +44,28 @@ public final class RecoveryStrategy implements Strategy {
     this.trials = trials(space).orElseThrow();
   }
 
-  /** Returns the trials of a space; empty if it has no ordinary tests, or no fault of the table. */
+  /** Returns the table of a stack with ordinary tests, or with several kinds of services. */
   public static Optional<RecoveryTrials> trials(ExplorationSpace space) {
-    return TestSuite.of(space.target())
-        .map(any -> RecoveryTrials.of(space.target(), faults(space)))
-        .filter(all -> !all.cells().isEmpty());
+    boolean fits =
+        space.judge() == Judge.TESTS
+            || (ServicesTarget.servicesOf(space.target()).size() > 1
+                && space.isPlanned()
+                && space.faults().contains(ServiceFault.KILL.fault()));
+    return fits
+        ? Optional.of(RecoveryTrials.of(space.target(), faults(space)))
+            .filter(all -> !all.cells().isEmpty())
+        : Optional.empty();
   }
 
-  /**
-   * Returns the first trials for a stack with a target or test commands: a plain kill of each
-   * service that has no peers, and then its other faults. Walks are made for majorities, and get to
-   * these late.
-   */
-  public static List<SeedPath> firstTrials(ExplorationSpace space, long seed) {
-    List<ServicesTarget.Service> all = ServicesTarget.servicesOf(space.target());
-    boolean fits =
-        all.size() > 1 && space.isPlanned() && space.faults().contains(ServiceFault.KILL.fault());
-    return IntStream.range(0, fits ? 2 * all.size() : 0)
-        .filter(number -> !all.get(number % all.size()).hasPeers())
+  /** Returns whether all trials of a search belong to its table. Otherwise walks follow. */
+  public static boolean hasOnlyTable(ExplorationSpace space) {
+    return space.judge() == Judge.TESTS && trials(space).isPresent();
+  }
+
+  /** Returns a trial for each cell, for a search that goes on with walks. */
+  public static List<SeedPath> beforeWalks(ExplorationSpace space, long seed) {
+    return IntStream.range(
+            0, hasOnlyTable(space) ? 0 : trials(space).map(all -> all.cells().size()).orElse(0))
         .mapToObj(number -> new SeedPath(seed, List.of(number), SeedPath.Kind.CELL))
         .toList();
   }
@@ -73,7 +76,8 @@ public final class RecoveryStrategy implements Strategy {
         fault ->
             space.judge() == Judge.TESTS
                 || !WalkText.FAULTS.contains(fault)
-                || (WalkText.WAYS.contains(fault) && space.walkFaults().contains(fault));
+                || (!fault.equals(ServiceFault.FULL_DISK.fault())
+                    && space.walkFaults().contains(fault));
     return Stream.of(ServiceFault.values())
         .map(ServiceFault::fault)
         .distinct()
@@ -83,7 +87,10 @@ public final class RecoveryStrategy implements Strategy {
                 space.isGeneral()
                     || space.faults().contains(each)
                     || space.faults().contains(each.split(":", -1)[0]))
-        .filter(each -> space.size(1) > 1 || !each.equals(ServiceFault.CUT.fault()))
+        .filter(
+            each ->
+                space.size(1) > 1
+                    || !List.of(ServiceFault.CUT.fault(), ServiceFault.SLOW.fault()).contains(each))
         .toList();
   }
 
@@ -152,6 +159,13 @@ public final class RecoveryStrategy implements Strategy {
     } else if (isUnclear && unclear.add(trials.cell(number(path)))) {
       repeats.add(trials.undisturbed(number(path)));
     }
+  }
+
+  @Override
+  public boolean areApart(SeedPath one, SeedPath other) {
+    return isMinimal(space, one)
+        && isMinimal(space, other)
+        && !trials.cell(number(one)).service().equals(trials.cell(number(other)).service());
   }
 
   @Override

@@ -78,6 +78,12 @@ public final class Shortcuts {
     if (!isOutdated) {
       return false;
     }
+    forgetSamples();
+    return true;
+  }
+
+  /** Forgets the runs so far, for a search that begins again. */
+  public synchronized void forgetSamples() {
     isOutdated = false;
     probe = Optional.empty();
     hasSamples = false;
@@ -86,7 +92,6 @@ public final class Shortcuts {
     compared.clear();
     unchecked.clear();
     uncompared = 0;
-    return true;
   }
 
   /** Returns a sentence for each shortcut that was turned off, or could not be checked in full. */

@@ -42,6 +42,11 @@ public interface Strategy {
     throw new IllegalStateException("no trial is tentative");
   }
 
+  /** Returns whether the failures of two trials are different ones, even if they look alike. */
+  default boolean areApart(SeedPath one, SeedPath other) {
+    return false;
+  }
+
   /** Returns how many different states the trials have reached. */
   int states();
 

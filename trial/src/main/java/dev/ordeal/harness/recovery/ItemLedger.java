@@ -1,9 +1,9 @@
 package dev.ordeal.harness.recovery;
 
-import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -17,6 +17,15 @@ public final class ItemLedger {
   public static final int FIRST_ID = 731_400_001;
 
   private static final Pattern ID = Pattern.compile("(?<!\\d)\\d{9}(?!\\d)");
+
+  /**
+   * The first item that was lost or doubled.
+   *
+   * @param all says how many were
+   */
+  public record Wrong(int id, Optional<Long> acceptedNanos, String all) {}
+
+  private Optional<Wrong> wrong = Optional.empty();
 
   /** When each accepted item was accepted. */
   private final NavigableMap<Integer, Long> accepted = new TreeMap<>();
@@ -70,24 +79,21 @@ public final class ItemLedger {
                 id -> usualMentions.isPresent() && found.get(id) >= 2 * usualMentions.getAsInt())
             .toList();
     if (!lost.isEmpty()) {
+      String all =
+          "%s of %s accepted items did not finish within %s s"
+              .formatted(lost.size(), accepted.size(), waitedNanos / Watch.SECOND);
       return passed.withItems(
-          Outcome.LOST,
-          "Lost work: %s of %s accepted items did not finish within %s s, such as %s, which was accepted at %s."
-              .formatted(
-                  lost.size(),
-                  accepted.size(),
-                  waitedNanos / Watch.SECOND,
-                  lost.get(0),
-                  Phrases.seconds(accepted.get(lost.get(0)))),
-          lost.size(),
-          accepted.size());
+          Outcome.LOST, "Lost work: " + example(all, lost.get(0)), lost.size(), accepted.size());
     }
     if (!doubled.isEmpty()) {
       int finished = (int) found.values().stream().filter(times -> times > 0).count();
       return passed.withItems(
           Outcome.DOUBLED,
-          "Doubled work: %s of %s items finished more than once, such as %s. If that is allowed, set allow-doubles=true."
-              .formatted(doubled.size(), finished, doubled.get(0)),
+          "Doubled work: "
+              + example(
+                  "%s of %s items finished more than once".formatted(doubled.size(), finished),
+                  doubled.get(0))
+              + " If that is allowed, set allow-doubles=true.",
           doubled.size(),
           finished);
     }
@@ -98,5 +104,15 @@ public final class ItemLedger {
             passed.words() + " All %s accepted items were finished.".formatted(accepted.size()),
             0,
             accepted.size());
+  }
+
+  private String example(String all, int id) {
+    wrong = Optional.of(new Wrong(id, Optional.ofNullable(accepted.get(id)), all));
+    return all + ", such as " + id + ".";
+  }
+
+  /** Returns the item that {@link #judge} has named. */
+  public Optional<Wrong> wrong() {
+    return wrong;
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery;
 
+import dev.ordeal.harness.environment.ErrorLines;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -30,6 +31,24 @@ public record Observation(
 
   public boolean isGood() {
     return testError.isEmpty() && exits.isEmpty();
+  }
+
+  /**
+   * Returns its problem as stored scenarios expect it: with the end of the output in place of the
+   * cause.
+   */
+  String identity() {
+    return testError
+        .map(
+            error ->
+                ErrorLines.cause(output)
+                    .filter(error::endsWith)
+                    .map(
+                        quote ->
+                            error.substring(0, error.length() - quote.length())
+                                + ErrorLines.ending(output))
+                    .orElse(error))
+        .orElseGet(this::problem);
   }
 
   List<String> down() {

@@ -4,7 +4,9 @@ import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.text.Json;
-import java.util.Locale;
+import dev.ordeal.report.search.Diagnosis;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -28,8 +30,32 @@ public record RecoveryResult(
     int runs,
     long settledMillis,
     int wrongItems,
-    int items) {
+    int items,
+    Details details) {
   static final String FUNCTION = "recover";
+
+  /**
+   * What was seen beside the result.
+   *
+   * @param stops what graceful stops did, such as {@code 3 dropped}
+   * @param diagnoses one for a failure
+   * @param output all of the run of the tests that the words quote
+   * @param jobs the services that ended with exit code 0 before any fault
+   * @param caveats how the result may differ on Docker
+   */
+  public record Details(
+      String stops,
+      List<Diagnosis> diagnoses,
+      String output,
+      List<String> jobs,
+      List<String> caveats) {
+    static final Details NONE = new Details("", List.of(), "", List.of(), List.of());
+  }
+
+  /** Histories of earlier releases have no details. */
+  public RecoveryResult {
+    details = Objects.requireNonNullElse(details, Details.NONE);
+  }
 
   /** How the check ended. */
   public enum Outcome {
@@ -38,6 +64,8 @@ public record RecoveryResult(
     BROKEN,
     LOST,
     DOUBLED,
+    /** A graceful stop dropped a request or had to kill, which the user has forbidden. */
+    DOWNTIME,
     /** The tests keep failing, perhaps only because of what their own interrupted run has left. */
     UNCLEAR,
     /** The tests do not pass reliably even without a fault. */
@@ -46,7 +74,7 @@ public record RecoveryResult(
     CANNOT_FAIL;
 
     public boolean isFailure() {
-      return this == BROKEN || this == LOST || this == DOUBLED;
+      return this == BROKEN || this == LOST || this == DOUBLED || this == DOWNTIME;
     }
 
     public boolean isPass() {
@@ -61,7 +89,7 @@ public record RecoveryResult(
 
   /** Returns a result without any fault. */
   public static RecoveryResult of(Outcome outcome, String words) {
-    return new RecoveryResult(outcome, 0, words, "", false, 0, 0, 0, 0);
+    return new RecoveryResult(outcome, 0, words, "", false, 0, 0, 0, 0, Details.NONE);
   }
 
   /** Tells the error of the failure from those that the restarts after it have caused. */
@@ -69,11 +97,22 @@ public record RecoveryResult(
     return words.contains(error);
   }
 
-  /** Returns it with a verdict on the items of its trial. */
+  /** Returns it with a verdict on the items or requests of its trial. */
   public RecoveryResult withItems(Outcome verdict, String sentence, int wrong, int all) {
-    String kind = verdict.isFailure() ? verdict.name().toLowerCase(Locale.ROOT) + " work" : "";
+    String kind =
+        switch (verdict) {
+          case LOST -> "lost work";
+          case DOUBLED -> "doubled work";
+          case DOWNTIME -> "downtime at a graceful stop";
+          default -> "";
+        };
     return new RecoveryResult(
-        verdict, millis, sentence, kind, passedInFault, runs, settledMillis, wrong, all);
+        verdict, millis, sentence, kind, passedInFault, runs, settledMillis, wrong, all, details);
+  }
+
+  public RecoveryResult with(Details seen) {
+    return new RecoveryResult(
+        outcome, millis, words, cause, passedInFault, runs, settledMillis, wrongItems, items, seen);
   }
 
   /**

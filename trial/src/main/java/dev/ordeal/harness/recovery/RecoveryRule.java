@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -50,6 +51,7 @@ public final class RecoveryRule implements Rule {
   private final List<String> restarted = new ArrayList<>();
   private final Watch first;
   private Watch watch;
+  private Optional<String> stuck = Optional.empty();
   private Phase phase = Phase.WAITING;
 
   /**
@@ -150,7 +152,37 @@ public final class RecoveryRule implements Rule {
         crashes().isEmpty() ? Outcome.RECOVERED : Outcome.RECOVERED_AFTER_CRASH, nanos, words, "");
   }
 
+  /** Returns the service whose restart has repaired the stack, once the rule has decided. */
+  Optional<String> stuckService() {
+    return stuck;
+  }
+
+  /** Returns the last run before any restart. */
+  public Observation lastUnaided() {
+    return first.last();
+  }
+
+  /** Says how long a failure has lasted, and what restarts did. */
+  String course() {
+    long seconds = (first.last().beganNanos() - faults.endedNanos()) / Watch.SECOND;
+    String lasting =
+        (first.keepsReturning() ? "again and again for " : "still after ")
+            + (seconds < 120 ? seconds + " s" : seconds / 60 + " min");
+    return lasting
+        + stuck
+            .map("; repaired by a restart of %s"::formatted)
+            .orElse(
+                wasRepaired()
+                    ? "; repaired by restarts of " + String.join(", ", restarted)
+                    : "; no restart helped");
+  }
+
+  boolean wasRepaired() {
+    return phase.compareTo(Phase.WAITING_AGAIN) >= 0;
+  }
+
   private Next stuck() {
+    stuck = Optional.of(suspect());
     return failed(
         Outcome.BROKEN,
         "No recovery: %s %s once %s was restarted.".formatted(symptom(), repair(), suspect()),
@@ -180,8 +212,7 @@ public final class RecoveryRule implements Rule {
       return failed(
           Outcome.BROKEN,
           "No recovery: " + symptom() + " No restart helped.",
-          "no recovery, "
-              + withoutNumbers(first.last().testError().orElseGet(first.last()::problem)));
+          "no recovery, " + withoutNumbers(first.last().identity()));
     }
     return failed(
         Outcome.UNCLEAR,
@@ -257,6 +288,7 @@ public final class RecoveryRule implements Rule {
             (int) allRuns().count(),
             (first.firstOfStreak().endedNanos() - faults.beganNanos()) / 1_000_000,
             0,
-            0));
+            0,
+            RecoveryResult.Details.NONE));
   }
 }

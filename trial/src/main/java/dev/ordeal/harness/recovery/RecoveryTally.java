@@ -36,6 +36,7 @@ public final class RecoveryTally {
     State state =
         switch (result.outcome()) {
           case BROKEN -> State.NEVER;
+          case DOWNTIME -> State.DOWNTIME;
           case LOST -> State.LOST;
           case DOUBLED -> State.TWICE;
           case UNCLEAR, UNUSABLE_TESTS, CANNOT_FAIL -> State.UNCLEAR;
@@ -69,7 +70,38 @@ public final class RecoveryTally {
             result.millis(),
             result.words(),
             result.wrongItems(),
-            result.items()));
+            result.items(),
+            result.details().stops(),
+            result.details().diagnoses(),
+            result.details().caveats()));
+  }
+
+  /** Counts a trial of clients or test commands that their checker has passed. */
+  public synchronized Optional<RecoveryCell> addValid(int number, String words) {
+    return put(cell(trials.cell(number), State.VALID, 0, words));
+  }
+
+  public synchronized Optional<RecoveryCell> addWithoutEffect(int number) {
+    return put(cell(trials.cell(number), State.NO_EFFECT, 0, ""));
+  }
+
+  /** Counts a trial that has failed by anything else than a rule of recovery. */
+  public synchronized Optional<RecoveryCell> addInvalid(int number, String name, String words) {
+    RecoveryTrials.Cell place = trials.cell(number);
+    return trials.round(number).hasOneFault()
+        ? put(
+            new RecoveryCell(
+                place.service().name(),
+                place.fault().words(),
+                State.INVALID,
+                0,
+                words,
+                0,
+                0,
+                name,
+                List.of(),
+                List.of()))
+        : Optional.empty();
   }
 
   /** Counts a trial that was given up. */

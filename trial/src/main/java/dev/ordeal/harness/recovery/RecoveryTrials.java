@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery;
 
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.ProbeSteps;
@@ -47,6 +48,7 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
   /** Returns the trials that need only these faults. */
   public static RecoveryTrials of(Target target, List<String> faults) {
     List<ServicesTarget.Service> all = ServicesTarget.servicesOf(target);
+    Judge judge = Judge.of(target);
     return new RecoveryTrials(
         all,
         Stream.of(ServiceFault.values())
@@ -56,6 +58,14 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
                     all.stream()
                         .filter(each -> fault.canHit(each, all))
                         .map(each -> new Cell(each, fault)))
+            // Walks are for the members of a cluster.
+            .filter(cell -> judge == Judge.TESTS || !cell.service.hasPeers())
+            // Clients keep the addresses of their nodes, so those cannot change.
+            .filter(
+                cell ->
+                    !judge.hasClients()
+                        || cell.fault.steps(cell.service, all).stream()
+                            .noneMatch(WalkStep::needsContainers))
             .toList());
   }
 
@@ -74,9 +84,9 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
         : REPEATED.get((round - FIRST_REPEATED) % REPEATED.size());
   }
 
-  /** Returns whether a trial has one fault of one service, so that shrinking would gain nothing. */
+  /** Returns whether a trial has the fault of one cell, so that shrinking would gain nothing. */
   public boolean isMinimal(int number) {
-    return round(number).hasOneFault() && cell(number).fault() != ServiceFault.STARTS_LATE;
+    return round(number).hasOneFault();
   }
 
   /** Returns the number of the {@link Round#UNDISTURBED} trial of the same cell. */
@@ -99,10 +109,7 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
     }
     switch (round(number)) {
       case IDLE -> {}
-      case UNDISTURBED -> {
-        steps.removeIf(WalkStep.RunSuite.class::isInstance);
-        steps.add(new WalkStep.Wait(limit.toNanos()));
-      }
+      case UNDISTURBED -> { return new Walk.Listed(undisturbedSteps(cell(number), limit), true); }
       case AMID_TESTS, AT_EVENT -> steps.addAll(0, List.of(new WalkStep.RunSuite(false), pause));
       case TWICE -> {
         steps.add(pause);
@@ -114,37 +121,23 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
   }
 
   /**
-   * Returns a walk for clients or test commands, whose faults each follow a request. The first
-   * trials kill a service each; a later one gives a service all its other faults.
-   *
-   * @param hasClients clients keep the addresses of their nodes, so those cannot change
+   * Returns the walk of a cell for clients or test commands: one request comes before its fault,
+   * and one meets it.
    */
-  public Walk afterWrites(int number, List<String> serving, boolean hasClients) {
-    List<Cell> own =
-        number < services.size()
-            ? List.of(cell(number))
-            : cells.stream()
-                .filter(
-                    each ->
-                        each.service.equals(services.get(number % services.size()))
-                            && each.fault != ServiceFault.KILL)
-                // A late start restarts the other services, which would hide what the other faults
-                // do to them.
-                .filter(each -> each.fault != ServiceFault.STARTS_LATE)
-                .toList();
-    List<WalkStep> all = new ArrayList<>();
-    for (Cell each : own) {
-      if (!hasClients || steps(each).stream().noneMatch(WalkStep::needsContainers)) {
-        all.addAll(List.of(new WalkStep.Write(serving), new WalkStep.Wait(100 * MILLI)));
-        all.addAll(steps(each));
-      }
-    }
+  public Walk amidRequests(int number, List<String> serving) {
+    List<WalkStep> all =
+        new ArrayList<>(List.of(new WalkStep.Write(serving), new WalkStep.Wait(100 * MILLI)));
+    all.addAll(steps(cell(number)));
     all.replaceAll(
         step -> step instanceof WalkStep.RunSuite ? new WalkStep.Send(true, serving) : step);
     return new ProbeSteps(all);
   }
 
-  public List<WalkStep> steps(Cell cell) {
+  /** Returns the steps of the round {@link Round#UNDISTURBED}. */
+public List<WalkStep> undisturbedSteps(Cell cell, Duration limit) {
+return Stream.concat(steps(cell).stream().filter(step -> !(step instanceof WalkStep.RunSuite)), Stream.of(new WalkStep.Wait(limit.toNanos()))).toList(); }
+
+public List<WalkStep> steps(Cell cell) {
     return cell.fault.steps(cell.service, services);
   }
 }

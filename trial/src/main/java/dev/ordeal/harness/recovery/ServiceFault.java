@@ -11,28 +11,36 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The columns of the recovery table: what happens to one service, the likeliest first. */
 public enum ServiceFault {
-  KILL("kill") {
+  KILL("kill", "%s is killed") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return List.of(out(Way.KILL, service), SHORT, back(service));
     }
   },
-  RESTART("action:restart") {
+  RESTART("action:restart", "%s is restarted") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return List.of(new WalkStep.Operate(WalkStep.Procedure.RESTART, service.nodes()));
     }
   },
-  OUTAGE("kill") {
+  OUTAGE("kill", "%s is down for a minute") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return lasting(out(Way.KILL, service), back(service));
     }
   },
-  NEW_ADDRESS("action:restart") {
+  REPLACE("action:restart", "%s gets a new container") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return List.of(new WalkStep.Recreate(service.nodes()));
+    }
+  },
+
+  NEW_ADDRESS("action:restart", "%s gets a new address") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return List.of(new WalkStep.Move(service.nodes()));
@@ -43,7 +51,7 @@ public enum ServiceFault {
       return !service.hasFixedAddress();
     }
   },
-  STARTS_LATE("kill") {
+  STARTS_LATE("kill", "a reboot at which %s starts late") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       List<String> early = bootedBefore(service, all);
@@ -60,13 +68,13 @@ public enum ServiceFault {
       return !bootedBefore(service, all).isEmpty();
     }
   },
-  POWER("power") {
+  POWER("power", "%s loses power") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return List.of(out(Way.POWER, service), SHORT, back(service));
     }
   },
-  CUT("partition") {
+  CUT("partition", "%s is cut off for a minute") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return lasting(out(Way.CUT, service), back(service));
@@ -77,19 +85,19 @@ public enum ServiceFault {
       return all.size() > 1;
     }
   },
-  PAUSE("pause") {
+  PAUSE("pause", "%s is paused for a minute") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return lasting(out(Way.PAUSE, service), back(service));
     }
   },
-  RESET("reset") {
+  RESET("reset", "the connections of %s are reset") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return List.of(new WalkStep.Reset(service.nodes()));
     }
   },
-  NO_DNS("partition") {
+  NO_DNS("partition", "%s has no DNS for a minute") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return lasting(new WalkStep.FailDns(service.nodes()), new WalkStep.Fast());
@@ -100,8 +108,35 @@ public enum ServiceFault {
       return all.size() > 1;
     }
   },
+  FAILOVER("kill", "%s vanishes and returns at another address") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return List.of(
+          out(Way.VANISH, service), SHORT, new WalkStep.Move(service.nodes()), back(service));
+    }
+
+    @Override
+    boolean canHit(Service service, List<Service> all) {
+      return !service.hasFixedAddress();
+    }
+  },
+
+  SLOW("delay", "%s is slow for a minute") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return lasting(
+          new WalkStep.Slow(WalkStep.Part.LINKS, service.nodes(), Watch.SECOND),
+          new WalkStep.Fast());
+    }
+
+    @Override
+    boolean canHit(Service service, List<Service> all) {
+      return all.size() > 1;
+    }
+  },
+
   /** The step fill-disk would end with a restart, which hides a service that needs one. */
-  FULL_DISK("disk:full") {
+  FULL_DISK("disk:full", "the disk of %s is full for a minute") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       String line =
@@ -117,8 +152,10 @@ public enum ServiceFault {
   private static final WalkStep TESTS = new WalkStep.RunSuite(true);
 
   private final String fault;
+  private final String phrase;
 
-  ServiceFault(String fault) {
+  ServiceFault(String fault, String phrase) {
+    this.phrase = phrase;
     this.fault = fault;
   }
 
@@ -129,6 +166,47 @@ public enum ServiceFault {
 
   public String words() {
     return this == NO_DNS ? "no DNS" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  /** Says what these steps do, in words that can follow "after". */
+  static String describe(Target target, List<WalkStep> steps) {
+    List<Service> all = ServicesTarget.servicesOf(target);
+    for (Service service : all) {
+      for (ServiceFault column : values()) {
+        if (column.canHit(service, all)
+            && essentials(column.steps(service, all)).equals(essentials(steps))) {
+          return column.phrase.formatted(service.name());
+        }
+      }
+    }
+    List<String> hit = hitBy(target, steps);
+    return hit.isEmpty() ? "its faults" : "faults of " + String.join(" and ", hit);
+  }
+
+  /** Returns whether these are just the steps of one cell, as its first trial takes them. */
+  public static boolean isOneColumn(Target target, List<WalkStep> steps) {
+    List<Service> all = ServicesTarget.servicesOf(target);
+    return all.stream()
+        .anyMatch(
+            service ->
+                Stream.of(values())
+                    .anyMatch(
+                        column ->
+                            column.canHit(service, all)
+                                && column.steps(service, all).equals(steps)));
+  }
+
+  private static List<WalkStep> essentials(List<WalkStep> steps) {
+    return steps.stream()
+        .map(WalkStep::action)
+        .filter(
+            step ->
+                step.equals(HALF_OF_LONG)
+                    || !(step instanceof WalkStep.Wait
+                        || step instanceof WalkStep.OfSuite
+                        || step instanceof WalkStep.Back
+                        || step instanceof WalkStep.Fast))
+        .toList();
   }
 
   /** Returns the services that these steps inject a fault into. */

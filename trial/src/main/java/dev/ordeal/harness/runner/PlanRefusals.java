@@ -12,6 +12,7 @@ import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Walk;
@@ -219,7 +220,10 @@ final class PlanRefusals {
     if (!hasEvents && walk instanceof Walk.Listed listed) {
       return listed.steps().stream()
           .filter(WalkStep::needsJavaPrograms)
-          .filter(step -> !(step instanceof WalkStep.Reset && !judge.hasClients()))
+          .filter(
+              step ->
+                  judge.hasClients()
+                      || !(step instanceof WalkStep.Reset || step instanceof WalkStep.Out))
           .findFirst()
           .map(
               step ->
@@ -259,6 +263,7 @@ final class PlanRefusals {
     Target target = plan.target();
     return target.upgraded().isPresent()
             && target.simulated().isEmpty()
+            && TestSuite.of(target).isEmpty()
             && !plan.nemesis().needs().contains(Capability.UPGRADE)
             && !new OfferedActions(target, plan.nodeNames())
                 .named(plan.nemesis().faults())

@@ -139,10 +139,9 @@ public record TrialScript(
                 text.get().cell().isEmpty()
                     ? random
                     : RecoveryTrials.of(plan.target(), text.get().faults())
-                        .afterWrites(
+                        .amidRequests(
                             text.get().cell().getAsInt(),
-                            RoleTarget.servingClients(plan.target(), nodes),
-                            judge.hasClients());
+                            RoleTarget.servingClients(plan.target(), nodes));
             case PROBE -> ProbeSteps.of(nodes, groups, text.get(), isUnknown);
             case TIMED -> new TimedWalk(random, plan.interval().toNanos());
           };

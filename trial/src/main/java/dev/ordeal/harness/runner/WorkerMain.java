@@ -211,7 +211,7 @@ final class WorkerMain implements TrialListener {
 
   /** Tells the progress of a search's trial only if it takes long. */
   private final class SlowTrial implements TrialListener {
-    private static final long EVERY_NANOS = 30_000_000_000L;
+    private static final long EVERY_NANOS = 2_000_000_000L;
     private long toldNanos = System.nanoTime();
 
     @Override

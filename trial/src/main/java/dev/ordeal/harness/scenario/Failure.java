@@ -33,7 +33,7 @@ public record Failure(String kind, String words, String cause) {
   private static final String CLIENTS = "nonlinearizable-";
 
   /** The kind for workloads that are not about linearizability. */
-  private static final String HISTORY = "wrong-history";
+  static final String HISTORY = "wrong-history";
 
   private static final String LOST = "lost";
   private static final String LOST_DELETION = "lost deletion";

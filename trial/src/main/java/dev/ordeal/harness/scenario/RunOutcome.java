@@ -8,10 +8,12 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.StartSwitches;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.simulator.race.Switch;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +72,17 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
   /** Returns the same outcome, with a plan that treats a stall in this way. */
   public RunOutcome onStall(OnStall what) {
     return new RunOutcome(plan.with(Liveness.onStall(plan.environment(), what)), run, failure);
+  }
+
+  /** Returns whether the system got as far as the first step of its walk. */
+  public boolean hasSteps() {
+    return run.filter(each -> !each.course().steps().isEmpty()).isPresent();
+  }
+
+  public List<Diagnosis> diagnoses() {
+    return run.flatMap(each -> RecoveryResult.in(each.history()))
+        .map(result -> result.details().diagnoses())
+        .orElse(List.of());
   }
 
   public boolean isStall() {

@@ -75,6 +75,9 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
     if (step instanceof WalkStep.Move) {
       return Optional.of(new Need(Kind.FAULT, "a new address"));
     }
+    if (step instanceof WalkStep.Recreate) {
+      return Optional.of(new Need(Kind.FAULT, "a new container"));
+    }
     if (step instanceof WalkStep.FailDns) {
       return Optional.of(new Need(Kind.FAULT, "failing look-ups"));
     }

@@ -33,7 +33,7 @@ final class ScenarioOptions {
 
   /** Returns all words that a line can begin with. */
   static List<String> words() {
-    List<String> words = new ArrayList<>(List.of("target", "workload", "world"));
+    List<String> words = new ArrayList<>(List.of("target", StackLine.WORD, "workload", "world"));
     all().forEach(option -> words.add(word(option)));
     words.add("expect");
     words.add("at");

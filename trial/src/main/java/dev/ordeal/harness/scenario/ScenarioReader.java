@@ -14,6 +14,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.ChangeText;
 import dev.ordeal.harness.walk.CommandLines;
 import dev.ordeal.harness.walk.InjectionText;
@@ -64,6 +65,8 @@ public final class ScenarioReader {
 
   /** The line to report in case of an error; zero if the error is not in a single line. */
   private int number;
+
+  private boolean isStack;
 
   private record Option(int line, String value) {}
 
@@ -133,7 +136,8 @@ public final class ScenarioReader {
       number = 0;
       List<String> expected =
           Stream.ofNullable(options.get("expect"))
-              .flatMap(line -> Stream.of(line.value().split(": +", 2)))
+              .map(line -> isStack ? StackLine.withKind(line.value()) : line.value())
+              .flatMap(line -> Stream.of(line.split(": +", 2)))
               .toList();
       Scenario timed =
           new Scenario(
@@ -262,8 +266,22 @@ public final class ScenarioReader {
         throw new IllegalArgumentException("the fault ends too late: give it a shorter length");
       }
       events.add(event);
-    } else if (options.put(words[0], new Option(number, words[1])) != null) {
-      throw new IllegalArgumentException("'" + words[0] + "' is given twice");
+    } else if (words[0].equals(StackLine.WORD)) {
+      StackLine stack = StackLine.split(settings(words[1]));
+      isStack = true;
+      put("target", TestCommandsTarget.NAME + ScenarioText.settings(stack.ofTarget()));
+      put("workload", TestCommandsTarget.NAME + ScenarioText.settings(stack.ofWorkload()));
+    } else {
+      put(words[0], words[1]);
+    }
+  }
+
+  private void put(String word, String value) {
+    if (options.put(word, new Option(number, value)) != null) {
+      throw new IllegalArgumentException(
+          isStack && List.of("target", "workload").contains(word)
+              ? "one line 'stack' takes the place of 'target' and 'workload'"
+              : "'" + word + "' is given twice");
     }
   }
 

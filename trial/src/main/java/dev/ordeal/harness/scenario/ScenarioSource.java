@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Reads the text of a scenario file, and finds the Compose project that it names. */
 public final class ScenarioSource {
   private static final Pattern TARGET_LINE =
-      Pattern.compile("(?m)^(target +)(\\S+)(.* compose=)\"([^\"\\\\]+)\"");
+      Pattern.compile("(?m)^(target +|(?=stack ))(\\S+)(.* compose=)\"([^\"\\\\]+)\"");
 
   private static final String ON_DOCKER = " " + ComposeTarget.ON_DOCKER + "=true";
 
@@ -57,7 +57,8 @@ public final class ScenarioSource {
 
   /** Returns whether the text of a scenario was recorded on Docker. */
   public static boolean isOfDocker(String text) {
-    return text.lines().anyMatch(line -> line.startsWith("target ") && line.contains(ON_DOCKER));
+    return text.lines()
+        .anyMatch(line -> line.matches("(target|stack) .*") && line.contains(ON_DOCKER));
   }
 
   /** Returns a text whose stack is read for Docker, which needs nothing of the simulator. */

@@ -65,8 +65,55 @@ public final class ScenarioText {
     Architecture.current()
         .filter(own -> own != Architecture.AMD64 && !title.isEmpty())
         .ifPresent(own -> text.append(RECORDED_ON).append(own.dockerName()).append('\n'));
-    line(text, "target", word(plan.target().name()) + settings(plan.target().settings().changes()));
+    Judge judge = Judge.of(plan.target());
+    boolean isStack = judge == Judge.TESTS;
     boolean stepsOnly = scenario.isWalk() && !scenario.hasTimedOperations();
+    if (isStack) {
+      line(text, StackLine.WORD, settings(StackLine.of(plan)).strip());
+    } else {
+      targetAndWorkload(text, plan, stepsOnly);
+    }
+    Map<String, Object> world = new LinkedHashMap<>(plan.environment().settings());
+    world.remove(Races.SWITCHES);
+    if (!world.isEmpty()) {
+      line(text, "world", settings(world).strip());
+    }
+    for (TrialOption<?> option : ScenarioOptions.all()) {
+      String value = ScenarioOptions.text(option, plan);
+      boolean unused =
+          (stepsOnly && option.name().equals("time-limit"))
+              || (isStack && StackLine.NEEDLESS.contains(option.name()));
+      if (!unused && !value.equals(ScenarioOptions.standard(option, plan))) {
+        line(text, ScenarioOptions.word(option), value);
+      }
+    }
+    scenario
+        .expectedFailure()
+        .ifPresent(
+            failure ->
+                line(
+                    text,
+                    "expect",
+                    isStack ? StackLine.expectation(failure) : failure.expectation()));
+    scenario.switches().forEach(each -> text.append(each).append('\n'));
+
+    ServiceNames names = ServiceNames.of(plan.target());
+    scenario.steps().stream()
+        .map(StepText::of)
+        .forEach(step -> text.append(names.toServices(step)).append('\n'));
+    if (stepsOnly) {
+      line(text, "#", judge.ending());
+    }
+    lines(scenario)
+        .forEach(
+            each ->
+                text.append("at ").append(TimeText.of(each.at())).append(each.text()).append('\n'));
+
+    return text.toString();
+  }
+
+  private static void targetAndWorkload(StringBuilder text, TrialPlan plan, boolean stepsOnly) {
+    line(text, "target", word(plan.target().name()) + settings(plan.target().settings().changes()));
     if (!plan.workload().name().equals(RegisterWorkload.NAME)
         || !plan.workload().draw(0).functions().contains("cas")
         || (stepsOnly && !plan.workload().settings().changes().isEmpty())) {
@@ -76,34 +123,6 @@ public final class ScenarioText {
           plan.workload().name()
               + settings(FileLevel.changes(plan.target(), plan.workload().settings())));
     }
-    Map<String, Object> world = new LinkedHashMap<>(plan.environment().settings());
-    world.remove(Races.SWITCHES);
-    if (!world.isEmpty()) {
-      line(text, "world", settings(world).strip());
-    }
-    for (TrialOption<?> option : ScenarioOptions.all()) {
-      String value = ScenarioOptions.text(option, plan);
-      boolean unused = stepsOnly && option.name().equals("time-limit");
-      if (!unused && !value.equals(ScenarioOptions.standard(option, plan))) {
-        line(text, ScenarioOptions.word(option), value);
-      }
-    }
-    scenario.expectedFailure().ifPresent(failure -> line(text, "expect", failure.expectation()));
-    scenario.switches().forEach(each -> text.append(each).append('\n'));
-
-    ServiceNames names = ServiceNames.of(plan.target());
-    scenario.steps().stream()
-        .map(StepText::of)
-        .forEach(step -> text.append(names.toServices(step)).append('\n'));
-    if (stepsOnly) {
-      line(text, "#", Judge.of(plan.target()).ending());
-    }
-    lines(scenario)
-        .forEach(
-            each ->
-                text.append("at ").append(TimeText.of(each.at())).append(each.text()).append('\n'));
-
-    return text.toString();
   }
 
   /** Returns the processor that a text names. A title names any but amd64. */
@@ -123,7 +142,7 @@ public final class ScenarioText {
     return name.matches("[^\\s\"]+") ? name : json(name);
   }
 
-  private static String settings(Map<String, Object> settings) {
+  static String settings(Map<String, Object> settings) {
     StringBuilder text = new StringBuilder();
     settings.forEach(
         (name, value) -> text.append(' ').append(name).append('=').append(json(value)));

@@ -21,6 +21,8 @@ record ServiceNames(List<ServicesTarget.Service> services, NodeNames shown) {
           "back",
           "restart",
           "move",
+          "recreate",
+          "vanish",
           "fail-dns",
           "reset",
           "fill-disk",

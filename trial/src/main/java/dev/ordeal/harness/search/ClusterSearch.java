@@ -5,6 +5,7 @@ import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -49,6 +51,7 @@ import java.util.stream.Stream;
  * Its page and its corpus are kept up to date, so a killed search loses no failure.
  */
 public final class ClusterSearch {
+  private static final long SLOW_START_NANOS = 60_000_000_000L;
   private static final long SAVE_EVERY_NANOS = 5_000_000_000L;
 
   /**
@@ -68,7 +71,7 @@ public final class ClusterSearch {
       boolean lacksTime,
       Optional<String> unfit) {}
 
-  private final SearchPlan plan;
+  private volatile SearchPlan plan;
   private final TrialSimulator simulator;
   private final SearchProgress progress;
   private final RunDirectory directory;
@@ -83,6 +86,8 @@ public final class ClusterSearch {
   private volatile Optional<SimulatedTable> recovery = Optional.empty();
   private long savedNanos = startNanos;
   private boolean hasWarned;
+  private final AtomicBoolean hasAdvised = new AtomicBoolean();
+  private final FailedStart failedStart = new FailedStart();
 
   /** The time of the trials before the search began again. */
   private long spentNanos;
@@ -99,12 +104,7 @@ public final class ClusterSearch {
             new TrialListener() {
               @Override
               public void progress(Progress now) {
-                progress.say(
-                    "a slow trial: %s, after %s of simulated time and %s"
-                        .formatted(
-                            now.phase(),
-                            Phrases.seconds(now.elapsedNanos()),
-                            Phrases.count(now.invoked(), "operation")));
+                tellOfTrial(now);
               }
             });
     this.progress = progress;
@@ -148,6 +148,21 @@ public final class ClusterSearch {
     }
   }
 
+  private void tellOfTrial(Progress now) {
+    progress.inTrial(now.phase());
+    if (now.ok() == 0
+        && counts.tried().trials() == 0
+        && System.nanoTime() - startNanos > SLOW_START_NANOS
+        && !hasAdvised.getAndSet(true)) {
+      plan.stack()
+          .ifPresent(
+              stack ->
+                  progress.say(
+                      "the first start has taken over a minute (%s), and each trial needs one. %s"
+                          .formatted(now.phase(), Commands.onDocker(plan.space()))));
+    }
+  }
+
   private Deadline cutOff() {
     return end.withOvertimeOf(plan.bounds().time());
   }
@@ -174,6 +189,7 @@ public final class ClusterSearch {
 
   private Result search(List<SeedPath> earlier)
       throws TrialException, IOException, InterruptedException {
+    failedStart.clear();
     ExplorationSpace given = shortcuts.applyTo(plan.space());
     Optional<SystemProbe> probe = Optional.empty();
     long begun = System.nanoTime();
@@ -196,7 +212,7 @@ public final class ClusterSearch {
                     "the probe may have found a failure (%s); it runs again as the first trial"
                         .formatted(failure.name())));
     List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
-    first.addAll(RecoveryStrategy.firstTrials(space, plan.bounds().firstSeed()));
+    first.addAll(RecoveryStrategy.beforeWalks(space, plan.bounds().firstSeed()));
     plan.corpus().ifPresent(file -> first.addAll(file.share().apply(earlier)));
     Corpus corpus = Corpus.of(plan.bounds(), plan.step(), first);
     if (hasBudget()) {
@@ -210,7 +226,11 @@ public final class ClusterSearch {
       probe.ifPresent(
           done -> coverage.get().took(done.path(), Duration.ofNanos(System.nanoTime() - begun)));
     }
-    recovery = RecoveryStrategy.trials(space).map(cells -> new SimulatedTable(cells, directory));
+    recovery =
+        RecoveryStrategy.trials(space)
+            .map(
+                cells ->
+                    new SimulatedTable(cells, directory, RecoveryStrategy.hasOnlyTable(space)));
     Triage triage =
         new Triage(plan, space, list, simulator, shortcuts, progress, this::note, this::changed);
     Consumer<ExplorationProgress> tell =
@@ -225,8 +245,17 @@ public final class ClusterSearch {
             changed();
           }
         };
+    progress.endsIn(plan.bounds().time().minusNanos(spentNanos));
     Explorer explorer = explorer(space, corpus, triage);
     ExplorationProgress trials = explorer.run(tell);
+    Optional<ComposeTarget> withJobs =
+        recovery.flatMap(table -> plan.stack().orElseThrow().withNewJobs(table.jobs(), this::note));
+    if (withJobs.isPresent()) {
+      plan = plan.with(withJobs.get());
+      counts = new TrialCounts();
+      shortcuts.forgetSamples();
+      return search(earlier);
+    }
     if (trials.findings().isEmpty() && shortcuts.beginsAgain()) {
       spentNanos += trials.nanos();
       progress.say("beginning again, since the trials so far took that shortcut");
@@ -240,7 +269,9 @@ public final class ClusterSearch {
         table ->
             notes.addAll(
                 table.notes(plan.stack().orElseThrow(), Duration.ofNanos(trials.nanos()))));
-    Optional<String> unfit = recovery.flatMap(SimulatedTable::unfit);
+    notes.addAll(failedStart.notes(plan, triage.store(), shortcuts.applyTo(simulator)));
+    Optional<String> unfit = recovery.flatMap(SimulatedTable::unfit).or(failedStart::reason);
+    failedStart.reason().ifPresent(why -> counts.lackStart(why, plan.commands().search()));
     if (unfit.isEmpty() && TargetAbilities.of(space.target()).has(ServicesTarget.class)) {
       counts.requireFault(plan.commands().search()).ifPresent(this::note);
     }
@@ -248,7 +279,8 @@ public final class ClusterSearch {
       notes.add("No trial ended within the budget: give the search more time.");
     }
     boolean isUnchecked =
-        trials.findings().isEmpty()
+        unfit.isEmpty()
+            && trials.findings().isEmpty()
             && !end.interrupted().getAsBoolean()
             && !explorer.hasCheckedShortcuts();
     if (isUnchecked) {
@@ -303,14 +335,17 @@ public final class ClusterSearch {
     Explorer explorer =
         new Explorer(space, bounds, corpus, simulator)
             .endingWithin(limit.withOvertimeOf(given.time()).left())
-            .taking(shortcuts, () -> !end.interrupted().getAsBoolean())
+            .taking(
+                shortcuts,
+                () -> !end.interrupted().getAsBoolean() && failedStart.reason().isEmpty())
+            .until(now -> failedStart.reason().isPresent())
             .until(now -> end.hasPassed() || (!now.findings().isEmpty() && half.hasPassed()))
             .until(
                 now ->
                     recovery
                         .filter(
                             table ->
-                                table.isStuck()
+                                table.unfit().isPresent()
                                     || (usual.hasPassed() && table.table().missing() == 0))
                         .isPresent())
             // A finding that looks like a known failure may still turn out to be that one.
@@ -338,7 +373,8 @@ public final class ClusterSearch {
 
                   @Override
                   public boolean isKnown(RunOutcome failed) {
-                    return known.stream().anyMatch(triage.signature(failed)::mayBe);
+                    return (plan.stack().isPresent() && failedStart.excuses(failed))
+                        || known.stream().anyMatch(triage.signature(failed)::mayBe);
                   }
 
                   @Override
@@ -350,6 +386,9 @@ public final class ClusterSearch {
                   @Override
                   public void ended(SeedPath path, RunOutcome outcome) {
                     outcome.run().ifPresent(counts::add);
+                    plan.stack()
+                        .ifPresent(
+                            stack -> failedStart.add(path, outcome, stack.suite().isPresent()));
                     outcome.run().ifPresent(run -> warnOnce(path, run.course()));
                     progress.ran(outcome.plan());
                     recovery

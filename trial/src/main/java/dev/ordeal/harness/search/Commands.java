@@ -1,7 +1,9 @@
 package dev.ordeal.harness.search;
 
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
@@ -34,7 +36,7 @@ public record Commands(
     String search =
         Shell.ordeal("explore")
             + (host.isPresent()
-                ? ofDocker(space)
+                ? ofDocker(space) + " --nemesis " + space.nemesis()
                 : space.replayCommand().substring(Shell.ordeal("replay").length()))
             + options.stream().map(each -> " " + Shell.quoted(each)).collect(Collectors.joining())
             + ending;
@@ -50,19 +52,33 @@ public record Commands(
                 + ending);
   }
 
+  /** Returns a sentence with the command that runs a simulated stack on Docker. */
+  static String onDocker(ExplorationSpace space) {
+    return "This runs the stack on Docker, where it can reach the network: "
+        + (RecoveryStrategy.hasOnlyTable(space)
+            ? Shell.ordeal("explore", "--on", "docker") + ofDocker(space)
+            : Shell.ordeal(
+                "test",
+                "--on",
+                "docker",
+                "--target",
+                space.target().name(),
+                "--compose",
+                space.target().settings().changes().get(DockerEnvironment.COMPOSE)));
+  }
+
   private static String ofDocker(ExplorationSpace space) {
     Map<String, Object> settings = new LinkedHashMap<>(space.target().settings().changes());
     settings.putAll(space.workload().settings().changes());
-    settings.remove(ComposeTarget.ON_DOCKER);
+    settings.remove(ComposeTarget.ON_DOCKER); settings.remove(ComposeTarget.SERVING);
+    ComposeTarget.RECORDED.forEach(settings::remove);
     settings.values().removeIf(HostAccess.ON_HOST::equals);
     return Secrets.masked(settings).entrySet().stream()
-            .map(
-                each ->
-                    ComposeTarget.OPTIONS.contains(each.getKey())
-                        ? " --" + each.getKey() + " " + Shell.quoted(each.getValue().toString())
-                        : " --set " + Shell.quoted(each.toString()))
-            .collect(Collectors.joining())
-        + " --nemesis "
-        + space.nemesis();
+        .map(
+            each ->
+                ComposeTarget.OPTIONS.contains(each.getKey())
+                    ? " --" + each.getKey() + " " + Shell.quoted(each.getValue().toString())
+                    : " --set " + Shell.quoted(each.toString()))
+        .collect(Collectors.joining());
   }
 }

@@ -25,7 +25,12 @@ final class DockerCells {
       EnumSet.of(ServiceFault.POWER, ServiceFault.FULL_DISK);
   private static final Set<ServiceFault> OF_NETWORK =
       EnumSet.of(
-          ServiceFault.NEW_ADDRESS, ServiceFault.CUT, ServiceFault.RESET, ServiceFault.NO_DNS);
+          ServiceFault.NEW_ADDRESS,
+          ServiceFault.CUT,
+          ServiceFault.RESET,
+          ServiceFault.NO_DNS,
+          ServiceFault.FAILOVER,
+          ServiceFault.SLOW);
 
   private DockerCells() {}
 
@@ -52,6 +57,16 @@ final class DockerCells {
                 && !stack.service(cell.service().name(), target.files()).hasOwnNetwork())) {
       notes.accept("a service without a network of its own gets no fault of the network");
     }
+    if (cells.removeIf(
+        cell ->
+            cell.fault() == ServiceFault.REPLACE && stack.lendsNamespace(cell.service().name()))) {
+      notes.accept("a service in whose namespace another one lives is not replaced");
+    }
+    target
+        .nextImages()
+        .forEach(
+            (service, image) ->
+                notes.accept("replace gives %s the image %s".formatted(service, image)));
     if (cells.size() < plan.step()) {
       throw new IllegalArgumentException(
           "the table has %s, which is too few: choose more faults or services, or fewer shards"

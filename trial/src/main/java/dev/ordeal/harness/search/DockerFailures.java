@@ -1,6 +1,5 @@
 package dev.ordeal.harness.search;
 
-import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.scenario.Failure;
@@ -9,9 +8,9 @@ import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioNeeds;
 import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioText;
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
 import java.io.IOException;
@@ -30,14 +29,14 @@ import java.util.Set;
  */
 final class DockerFailures {
   private final SearchPlan plan;
-  private final SearchProgress progress;
+
   private final FailureList list = new FailureList();
   private final Map<Path, Signature> known = new LinkedHashMap<>();
   private final Set<Path> seen = new HashSet<>();
 
-  DockerFailures(SearchPlan plan, SearchProgress progress) throws IOException {
+  DockerFailures(SearchPlan plan) throws IOException {
     this.plan = plan;
-    this.progress = progress;
+
     for (Path file :
         plan.known().filter(Files::exists).isPresent()
             ? ScenarioFile.list(plan.known().get())
@@ -75,11 +74,16 @@ final class DockerFailures {
   }
 
   /** Adds a failure that its control has upheld. */
-  void add(Scenario scenario, Failure failure, RunDirectory run) throws IOException {
+  void add(Scenario scenario, Failure failure, RunDirectory run, List<Diagnosis> diagnoses)
+      throws IOException {
+    list.describe(run.path(), diagnoses);
     Signature signature = signature(failure, scenario);
     list.count(new SeedPath(1, List.of(0), SeedPath.Kind.CELL), signature);
     Path own = run.path().resolve(FailureStore.SCENARIO);
-    run.write(own, ScenarioText.of(scenario.expecting(failure), List.of(failure.words())));
+    run.write(
+        own,
+        ScenarioText.of(
+            scenario.expecting(failure), diagnoses.stream().map(Diagnosis::title).toList()));
     if (list.failing(any -> true).stream().anyMatch(signature::is)) {
       return;
     }
@@ -96,14 +100,6 @@ final class DockerFailures {
             listed.orElse(own),
             Optional.of(run.path()),
             recheck(listed.orElse(own))));
-    if (state.failsBuild()) {
-      progress.seen(
-          failure,
-          List.of(),
-          run.path(),
-          Shell.ordeal("replay", own)
-              + ComposeTarget.hostOf(scenario.plan().target()).orElseThrow().options());
-    }
   }
 
   int failingBuild() {

@@ -79,7 +79,7 @@ final class DockerSearch {
                 : plan.bounds().time(),
             interrupted);
     begin(plan.stack().orElseThrow());
-    failures = new DockerFailures(plan, progress);
+    failures = new DockerFailures(plan);
     directory = SearchRecord.createDirectory(plan.store(), plan.name());
   }
 
@@ -96,6 +96,7 @@ final class DockerSearch {
     notes.addAll(ComposeFile.parse(target.files()).notes());
     notes.forEach(note -> progress.say("note: " + note));
     notes.add(target.suite().orElseThrow().note());
+    progress.say(target.suite().orElseThrow().note());
     progress.say(
         "starting %s on Docker; faults hit %s"
             .formatted(target.files(), String.join(", ", tally.table().services())));
@@ -176,9 +177,8 @@ final class DockerSearch {
         cannotJudge(shared.isEmpty() ? first : shared.get(0), ended);
       } else {
         Cell cell = shared.remove(0);
-        progress.say(
-            "%s: suspected, and repeated on a fresh stack now. %s"
-                .formatted(name(cell), ended.result().words()));
+        progress.say(name(cell) + ": suspected, and repeated on a fresh stack now");
+        suspect(cell, ended.result());
         examine(cell, passed, Optional.of(ended));
       }
     }
@@ -186,6 +186,7 @@ final class DockerSearch {
     @Override
     public void started(Baseline baseline) {
       hasStarted = true;
+      progress.endsIn(DockerCells.leastTime(trials, shared, baseline));
       long minutes = DockerCells.leastTime(trials, shared, baseline).toMinutes() + 1;
       say(
           "the tests pass in %s; the table needs about %s for %s, plus the time that services take to come back"
@@ -240,6 +241,7 @@ final class DockerSearch {
             .workload(plan.space().workload())
             .seed(1)
             .store(plan.store())
+            .origin(plan.commands().search())
             .plan();
     return new Scenario(trial, List.of(), List.of(), Optional.empty()).withSteps(steps);
   }
@@ -261,7 +263,12 @@ final class DockerSearch {
               Stream.concat(inTurn(earlier).stream(), trials.steps(cell).stream()).toList());
       ended = DockerTrial.run(scenario, new Telling());
     }
-    RecoveryResult result = ended.result();
+    if (ended.result().outcome() == Outcome.UNCLEAR && !end.hasPassed()) {
+progress.say(name(cell) + ": no restart helped; repeating it with no test near the fault");
+Scenario quiet = scenario("explore", trials.undisturbedSteps(cell, recoveryLimit()));
+DockerTrial.Ended again = DockerTrial.run(quiet, new Telling());
+if (again.failure().isPresent()) { scenario = quiet; ended = again; } }
+RecoveryResult result = ended.result();
     if (result.outcome().isUnfit()) {
       cannotJudge(cell, ended);
     } else if (contradicts(ended, suspicion)) {
@@ -278,7 +285,11 @@ final class DockerSearch {
     } else if (passesControl(cell, ended.control())) {
       if (ended.failure().isPresent()) {
         failed++;
-        failures.add(scenario, ended.failure().get(), ended.run().orElseThrow().run());
+        failures.add(
+            scenario,
+            ended.failure().get(),
+            ended.run().orElseThrow().run(),
+            result.details().diagnoses());
       } else {
         noteUnclear(cell, ended);
       }
@@ -293,15 +304,14 @@ final class DockerSearch {
     return suspicion.isPresent()
         && again.result().outcome().isPass()
         && again.result().millis()
-            < plan.space()
-                .workload()
-                .settings()
-                .get(CommandWorkload.RECOVERY_LIMIT)
+            < recoveryLimit()
                 .plus(Baseline.SLACK)
                 .toMillis();
   }
 
-  private void noteUnclear(Cell cell, DockerTrial.Ended ended) {
+  private Duration recoveryLimit() { return plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT); }
+
+private void noteUnclear(Cell cell, DockerTrial.Ended ended) {
     notes.add(
         "This repeats the unclear trial of %s: %s%s"
             .formatted(
@@ -329,18 +339,23 @@ final class DockerSearch {
   }
 
   private void cannotJudge(Cell cell, DockerTrial.Ended ended) {
-    if (ended.jobs().isEmpty()
-        || target.jobs().containsAll(ended.jobs())
-        || trials.services().stream().allMatch(each -> ended.jobs().contains(each.name()))) {
-      tally.add(trials.cells().indexOf(cell), ended.result(), false);
-    } else {
-      String note =
-          "%1$s ended with exit code 0 without a fault, so it counts as a job and has no row; --set jobs=%1$s saves a start"
-              .formatted(String.join(",", ended.jobs()));
-      notes.add(note);
-      progress.say(note);
-      begin(target.withJobs(ended.jobs()));
-    }
+    target
+        .withNewJobs(
+            ended.result().details().jobs(),
+            note -> {
+              notes.add(note);
+              progress.say(note);
+            })
+        .ifPresentOrElse(
+            this::begin, () -> tally.add(trials.cells().indexOf(cell), ended.result(), false));
+  }
+
+  /** Puts a suspicion on the page until the next result, since Ctrl-C may come first. */
+  private void suspect(Cell cell, RecoveryResult result) throws IOException {
+    String note = "%s is suspected, and not confirmed: %s".formatted(name(cell), result.words());
+    notes.add(note);
+    save(false, List.of());
+    notes.remove(note);
   }
 
   private void fill(Cell cell, RecoveryResult result, boolean tookEffect) {

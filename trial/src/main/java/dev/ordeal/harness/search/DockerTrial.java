@@ -6,11 +6,11 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.recovery.ErrorLines;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
@@ -41,8 +41,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -71,14 +69,12 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
    *
    * @param run empty if the stack did not start
    * @param control what must pass without faults, to match all its runs of the tests
-   * @param jobs the nodes that ended with exit code 0 before any fault
    */
   public record Ended(
       RecoveryResult result,
       boolean tookEffect,
       Optional<TrialResult> run,
-      WalkStep.WatchSuite control,
-      List<String> jobs) {
+      WalkStep.WatchSuite control) {
     public Optional<Failure> failure() {
       return run.flatMap(each -> Failure.of(each.violations(), each.verdict()));
     }
@@ -87,14 +83,11 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   private final Scenario scenario;
   private final Guide guide;
   private final List<RecoveryResult> results = new ArrayList<>();
-  private final Set<String> jobs = new TreeSet<>();
+
   private Optional<Path> directory = Optional.empty();
 
-  /** The runs that have failed since the last check that passed, the latest first. */
-  private final Deque<Observation> failed = new ArrayDeque<>();
-
   private boolean tookEffect;
-  private boolean hasHadFault;
+
   private volatile boolean isJvmEnding;
   private volatile boolean isLaunching = true;
 
@@ -181,12 +174,11 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
       giveUp(Phrases.capitalized(e.getMessage()) + ". See " + directory.get() + ".");
     }
     RecoveryResult last = results.get(results.size() - 1);
-    Optional<Observation> quoted =
-        failed.stream().filter(each -> last.quotes(each.testError().orElseThrow())).findFirst();
-    if (quoted.isPresent()) {
+    if (!last.details().output().isEmpty()) {
       keepOutput(
-          quoted.get().output(),
-          last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS && jobs.isEmpty());
+          last.details().output(),
+          last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS
+              && last.details().jobs().isEmpty());
     }
 
     return new Ended(
@@ -196,8 +188,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
         results.stream()
             .map(RecoveryResult::control)
             .reduce(WalkStep.WatchSuite::plus)
-            .orElseThrow(),
-        List.copyOf(jobs));
+            .orElseThrow());
   }
 
   /** Names what the steps need of the containers. A restart needs no more than a kill. */
@@ -215,7 +206,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
 
   private void keepOutput(String output, boolean shows) throws IOException {
     Path file = Files.writeString(directory.orElseThrow().resolve(TESTS_LOG), output + "\n");
-    if (shows && !output.isEmpty()) {
+    if (shows) {
       guide.say(
           "from the output of the tests, which is in %s:\n%s"
               .formatted(file, String.join("\n", ErrorLines.of(output)).indent(2).stripTrailing()));
@@ -251,7 +242,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
       }
       WalkStep step = rest.poll();
       isChecked.set(step instanceof WalkStep.AwaitSuite || step instanceof WalkStep.WatchSuite);
-      hasHadFault |= !(step instanceof WalkStep.WatchSuite);
+
       if (step != null && !(step instanceof WalkStep.OfSuite)) {
         guide.working("injecting a fault");
       }
@@ -282,12 +273,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
 
   @Override
   public void observed(Observation run) {
-    if (run.testError().isPresent()) {
-      failed.push(run);
-    }
-    run.exits().stream()
-        .filter(exit -> !hasHadFault && !exit.isError())
-        .forEach(exit -> jobs.add(exit.service()));
+
     guide.working(
         run.isGood()
             ? "watching whether the tests keep passing"
@@ -298,9 +284,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   @Override
   public void decided(RecoveryResult result, boolean effective) {
     results.add(result);
-    if (result.outcome().isPass()) {
-      failed.clear();
-    }
+
     tookEffect |= effective;
     guide.decided(result, effective);
   }

@@ -3,9 +3,11 @@ package dev.ordeal.harness.search;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.scenario.ScenarioNeeds;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,13 @@ final class FailureList {
 
   private final Map<Path, ListedFailure> listed = new LinkedHashMap<>();
   private final Map<Key, Group> groups = new LinkedHashMap<>();
+
+  /** By the name of their run. */
+  private final Map<Path, List<Diagnosis>> diagnoses = new HashMap<>();
+
+  synchronized void describe(Path run, List<Diagnosis> seen) {
+    diagnoses.put(run.getFileName(), seen);
+  }
 
   /** Adds a failure, or replaces the one with its file. */
   synchronized void put(ListedFailure failure) {
@@ -53,7 +62,13 @@ final class FailureList {
 
   synchronized List<FailureEntry> entries(SearchPlan plan, RunDirectory search) {
     return listed.values().stream()
-        .map(each -> each.entry(plan, search, each.failing().map(this::trialsLike).orElse(0L)))
+        .map(
+            each ->
+                each.entry(
+                    plan,
+                    search,
+                    each.failing().map(this::trialsLike).orElse(0L),
+                    each.run().map(Path::getFileName).map(diagnoses::get).orElse(List.of())))
         .toList();
   }
 

@@ -4,6 +4,7 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
 import dev.ordeal.report.secret.SecretFiles;
@@ -11,6 +12,7 @@ import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,7 +33,7 @@ record ListedFailure(
     return signature.filter(any -> state == State.KNOWN || state.failsBuild());
   }
 
-  FailureEntry entry(SearchPlan plan, RunDirectory search, long trials) {
+  FailureEntry entry(SearchPlan plan, RunDirectory search, long trials, List<Diagnosis> diagnoses) {
     return new FailureEntry(
         state,
         signature.map(each -> name(each.failure())).orElse("scenario"),
@@ -42,7 +44,8 @@ record ListedFailure(
         state == State.NEW ? "" : plan.known().orElseThrow().relativize(scenario).toString(),
         text(),
         run.map(search::pathTo).orElse(""),
-        Secrets.masked(command));
+        Secrets.masked(command),
+        diagnoses);
   }
 
   /** A failure that is only expected has no sentence to take its name from. */

@@ -11,6 +11,7 @@ import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.plan.TrialJson;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -41,13 +42,25 @@ import java.util.stream.Stream;
  * @param others the runs that failed in another way
  * @param doubts why runs had no verdict
  * @param before how many runs failed while the bug was there
+ * @param needsCount whether the failure may be rare, unlike that of a stack whose fault has no
+ *     particular moment
  */
 public record Recheck(
     List<Failed> same,
     List<Failed> others,
     int valid,
     List<String> doubts,
-    Optional<Count> before) {
+    Optional<Count> before,
+    boolean needsCount) {
+  public Recheck(
+      List<Failed> same,
+      List<Failed> others,
+      int valid,
+      List<String> doubts,
+      Optional<Count> before) {
+    this(same, others, valid, doubts, before, true);
+  }
+
   public static final int RUNS = 40;
 
   /** If so many failures all fall on one of two versions, that is chance in 1 of 128 cases. */
@@ -172,7 +185,15 @@ public record Recheck(
         throws TrialException, InterruptedException {
       VariantStrategy variants = new VariantStrategy(scenario, firstSeed);
       AtomicReference<Recheck> soFar =
-          new AtomicReference<>(new Recheck(List.of(), List.of(), 0, List.of(), before));
+          new AtomicReference<>(
+              new Recheck(
+                  List.of(),
+                  List.of(),
+                  0,
+                  List.of(),
+                  before,
+                  !ServiceFault.isOneColumn(scenario.plan().target(), scenario.steps())
+                      || scenario.expected().isEmpty()));
       boolean waits = Liveness.of(scenario.plan().environment()).onStall() != Liveness.OnStall.FAIL;
       if (cutOff.hasPassed()) {
         return soFar.get();
@@ -222,23 +243,23 @@ public record Recheck(
     if (outcome.failure().isPresent()) {
       Failed failed = new Failed(Shortcuts.asIn(outcome, variant), outcome.failure().get());
       return variant.expectedFailure().map(outcome::shows).orElse(true)
-          ? new Recheck(plus(same, failed), others, valid, doubts, before)
-          : new Recheck(same, plus(others, failed), valid, doubts, before);
+          ? new Recheck(plus(same, failed), others, valid, doubts, before, needsCount)
+          : new Recheck(same, plus(others, failed), valid, doubts, before, needsCount);
     }
     SimulatedTrial run = outcome.run().orElseThrow();
     Verdict verdict = run.verdict();
     // A doubt names the step that did not happen.
     String why = run.course().doubts().stream().findFirst().orElse(verdict.reason());
     return verdict.status() == Verdict.Status.VALID
-        ? new Recheck(same, others, valid + 1, doubts, before)
-        : new Recheck(same, others, valid, plus(doubts, why), before);
+        ? new Recheck(same, others, valid + 1, doubts, before, needsCount)
+        : new Recheck(same, others, valid, plus(doubts, why), before, needsCount);
   }
 
   /** A shortcut may have hidden the failure in each valid run. */
   private Recheck unchecked() {
     List<String> all = new ArrayList<>(Collections.nCopies(valid, TrialCounts.NO_COMPARISON));
     all.addAll(doubts);
-    return new Recheck(same, others, 0, all, before);
+    return new Recheck(same, others, 0, all, before, needsCount);
   }
 
   private static <T> List<T> plus(List<T> list, T more) {
@@ -256,7 +277,8 @@ public record Recheck(
         others.stream().filter(isKnown.negate()).toList(),
         valid,
         Stream.concat(doubts.stream(), excused).toList(),
-        before);
+        before,
+        needsCount);
   }
 
   public int runs() {
@@ -284,6 +306,9 @@ public record Recheck(
     if (expected >= FAILURES && 2 * valid >= Math.min(runs(), before.orElseThrow().failed)) {
       return Answer.FIXED;
     }
+    if (!needsCount && before.isEmpty() && valid >= FAILURES && doubts.isEmpty()) {
+      return Answer.FIXED;
+    }
     boolean isCutShort = runs() < before.map(Count::runs).orElse(RUNS);
     return valid < FAILURES || doubts.size() > valid || isCutShort
         ? Answer.CANNOT_TELL
@@ -300,7 +325,10 @@ public record Recheck(
                     count.words()
                         + " did when it was saved"
                         + (answer() == Answer.NOT_SEEN ? ", too few to call it fixed" : ""))
-            .orElse("the file has no count to compare with"));
+            .orElse(
+                needsCount
+                    ? "the file has no count to compare with"
+                    : "it failed at the first try"));
     if (!same.isEmpty() && same.get(0).scenario.expected().isEmpty()) {
       parts.add("it expects no particular failure, so any counts");
     }

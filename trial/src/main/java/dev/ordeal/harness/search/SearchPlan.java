@@ -4,9 +4,11 @@ import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.target.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +79,22 @@ public record SearchPlan(
     return ComposeTarget.of(space.target());
   }
 
+  SearchPlan with(Target target) {
+    return new SearchPlan(
+        name,
+        space.with(target),
+        registry,
+        bounds,
+        ending,
+        shard,
+        step,
+        corpus,
+        known,
+        gone,
+        store,
+        commands);
+  }
+
   public boolean isOnDocker() {
     return ComposeTarget.hostOf(space.target()).isPresent();
   }
@@ -97,6 +115,9 @@ public record SearchPlan(
 
   /** Returns the usual name of a search in the run store. */
   public static String nameOf(ExplorationSpace space) {
+    if (RecoveryStrategy.hasOnlyTable(space)) {
+      return "recovery";
+    }
     String name =
         space
             .target()

@@ -9,8 +9,10 @@ import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** Hears of a {@link ClusterSearch} as it goes, from several threads. */
@@ -19,6 +21,15 @@ public interface SearchProgress {
 
   /** Called when the search turns to other work than trials, such as {@code shrinking}. */
   default void working(String activity) {}
+
+  /** Hears what a trial that takes long is doing. */
+  default void inTrial(String phase) {}
+
+  /** Hears how long the present work should go on. */
+  default void endsIn(Duration time) {}
+
+  /** Called in place of {@link #seen} for a failure that the last lines will describe. */
+  default void diagnosed(Diagnosis diagnosis) {}
 
   default void learned(SystemProbe probe, ExplorationSpace space) {}
 

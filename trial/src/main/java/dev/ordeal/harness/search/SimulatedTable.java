@@ -11,10 +11,10 @@ import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
-import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -22,30 +22,47 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Turns the simulated trials of a search into its recovery table. Thread-safe. */
 final class SimulatedTable {
   private final RecoveryTally tally;
   private final RunDirectory directory;
   private final List<String> notes = new ArrayList<>();
-  private boolean hasEnded;
-  private boolean haveTestsPassed;
+  private final Set<String> jobs = new TreeSet<>();
+  private final boolean hasTests;
 
-  SimulatedTable(RecoveryTrials trials, RunDirectory directory) {
+  SimulatedTable(RecoveryTrials trials, RunDirectory directory, boolean hasTests) {
+    this.hasTests = hasTests;
     this.tally = new RecoveryTally(trials);
     this.directory = directory;
   }
 
   /** Counts a trial, and returns its cell if that has another state now. */
   synchronized Optional<RecoveryCell> add(SeedPath path, RunOutcome outcome) {
-    hasEnded = true;
-    haveTestsPassed |= outcome.run().filter(run -> !run.course().steps().isEmpty()).isPresent();
-    if (path.kind() != SeedPath.Kind.CELL || outcome.run().isEmpty()) {
+
+    if (path.kind() != SeedPath.Kind.CELL) {
       return Optional.empty();
     }
     int number = RecoveryStrategy.number(path);
+    if (outcome.run().isEmpty()) {
+      return tally.addUndecided(number, outcome.failure().orElseThrow().words());
+    }
     SimulatedTrial run = outcome.run().get();
     Optional<RecoveryResult> result = RecoveryResult.in(run.history());
+    if (outcome.failure().isPresent()
+        && result.filter(each -> each.outcome().isFailure()).isEmpty()) {
+      return tally.addInvalid(
+          number, outcome.failure().get().name(), outcome.failure().get().words());
+    }
+    if (!hasTests && outcome.hasSteps() && !FaultEffects.anyIn(run.history())) {
+      return tally.addWithoutEffect(number);
+    }
+    if (!hasTests && outcome.isValid()) {
+      return tally.addValid(number, run.verdict().reason());
+    }
+    result.ifPresent(each -> jobs.addAll(each.details().jobs()));
     if (result.isEmpty()) {
       return tally.addUndecided(number, run.verdict().reason());
     }
@@ -69,6 +86,11 @@ final class SimulatedTable {
             .formatted(cell.service(), cell.fault(), Shell.ordeal("replay", file)));
   }
 
+  /** Returns the services that have turned out to end by themselves. */
+  synchronized List<String> jobs() {
+    return List.copyOf(jobs);
+  }
+
   RecoveryTable table() {
     return tally.table();
   }
@@ -77,29 +99,12 @@ final class SimulatedTable {
     return tally.unfit();
   }
 
-  /** Returns whether further trials would only repeat that the tests cannot judge. */
-  synchronized boolean isStuck() {
-    return (hasEnded && !haveTestsPassed) || unfit().isPresent();
-  }
-
   /** Returns the notes of a search that has ended, and whose trials took this long. */
   synchronized List<String> notes(ComposeTarget target, Duration took) {
     List<String> all = new ArrayList<>(notes);
-    all.add(target.suite().orElseThrow().note());
-    if (!isStuck()) {
+    target.suite().map(TestSuite::note).ifPresent(all::add);
+    if (unfit().isEmpty()) {
       table().shortfall(took).ifPresent(all::add);
-    } else if (!haveTestsPassed) {
-      all.add(
-          "The simulator may be the cause. This runs the stack on Docker, where it can reach the network: "
-              + Secrets.masked(
-                  Shell.ordeal(
-                      "explore",
-                      "--on",
-                      "docker",
-                      "--compose",
-                      target.files(),
-                      "--set",
-                      "tests=" + target.settings().changes().get(ComposeTarget.TESTS))));
     }
     return all;
   }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.search;
 import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.compose.ServiceRoles;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -15,16 +16,19 @@ import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.stdio.StdioTarget;
 import dev.ordeal.workload.TransactionWorkloads;
 import dev.ordeal.workload.settings.Nearest;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The options of {@code explore} that choose a space, without settings and nodes. */
@@ -36,6 +40,18 @@ public record SpaceOptions(
     Optional<String> plant,
     Optional<String> compose,
     Optional<String> services) {
+  /**
+   * A scenario must also work in another checkout, so files below the present folder get relative
+   * paths.
+   */
+  public SpaceOptions {
+    compose =
+        compose.map(
+            files ->
+                files.replaceAll(
+                    "(?<=^|,)" + Pattern.quote(Path.of("").toAbsolutePath() + "/"), ""));
+  }
+
   /** Returns the system under test without a planted bug. */
   public Target system(Registry registry) {
     Target named =
@@ -81,7 +97,9 @@ public record SpaceOptions(
     Settings limits = new CommandWorkload().settings();
     List<String> names =
         Stream.concat(
-                Stream.concat(Stream.of(ComposeTarget.TESTS, "jobs"), HostAccess.SETTINGS.stream()),
+                Stream.concat(
+                    Stream.of(ComposeTarget.TESTS, "jobs", UpgradableTarget.UPGRADE_TO.name()),
+                    HostAccess.SETTINGS.stream()),
                 limits.declared().stream().map(Setting::name))
             .toList();
     for (Map.Entry<String, String> each : settings.entrySet()) {
@@ -126,15 +144,25 @@ public record SpaceOptions(
     Map<String, Object> judges = new TreeMap<>(given);
     judges
         .keySet()
-        .removeIf(name -> !name.equals(ComposeTarget.TESTS) && !HostAccess.SETTINGS.contains(name));
+        .removeIf(
+            name ->
+                !name.equals(ComposeTarget.TESTS)
+                    && !name.equals("jobs")
+                    && !HostAccess.SETTINGS.contains(name));
+    Target judged =
+        compose.isPresent()
+                && (judges.containsKey(ComposeTarget.TESTS)
+                    || (!judges.isEmpty() && target.equals(TestCommandsTarget.NAME)))
+            ? system.with(judges)
+            : system;
     Target clean =
-        TrialSimulator.withRoles(
-            compose.isPresent()
-                    && (judges.containsKey(ComposeTarget.TESTS)
-                        || (!judges.isEmpty() && target.equals(TestCommandsTarget.NAME)))
-                ? system.with(judges)
-                : system,
-            date.map(day -> Map.<String, Object>of(StartDate.SETTING, day)).orElse(Map.of()));
+        ServiceRoles.withoutStart(judged)
+            .orElseGet(
+                () ->
+                    TrialSimulator.withRoles(
+                        judged,
+                        date.map(day -> Map.<String, Object>of(StartDate.SETTING, day))
+                            .orElse(Map.of())));
     String name =
         workload.orElseGet(() -> ExplorationSpace.usualWorkload(clean, plant.orElse(null)));
     ExplorationSpace usual =

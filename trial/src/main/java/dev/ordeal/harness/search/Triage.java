@@ -118,12 +118,19 @@ final class Triage implements SearchListener {
             directory -> {
               forget(path);
               unsettled.put(path, directory.resolve(FailureStore.SCENARIO));
-              listAsNew(path, signature(failed), directory, " Shrinking has not ended.");
-              progress.seen(
-                  failed.failure().orElseThrow(),
-                  space.drawnSettings(failed.plan()),
-                  directory,
-                  store.command(path));
+              list.describe(directory, failed.diagnoses());
+              boolean isCell = RecoveryStrategy.isMinimal(space, path);
+              listAsNew(
+                  path, signature(failed), directory, isCell ? "" : " Shrinking has not ended.");
+              if (failed.diagnoses().isEmpty()) {
+                progress.seen(
+                    failed.failure().orElseThrow(),
+                    space.drawnSettings(failed.plan()),
+                    directory,
+                    store.command(path));
+              } else if (!isCell) {
+                failed.diagnoses().forEach(progress::diagnosed);
+              }
             });
     result.stream()
         .flatMap(stored -> suspicionsOfSimulator(stored, failed))
@@ -223,10 +230,10 @@ final class Triage implements SearchListener {
       progress.shrunk(finding, first, space, store.command(path));
       return;
     }
+    boolean isCell = RecoveryStrategy.isMinimal(space, path);
     Duration most = plan.shrinkLimit(finding).dividedBy(4);
     Deadline reducing = deadline.share(0.6).atMost(most);
-    FailureStore.Kept kept =
-        RecoveryStrategy.isMinimal(space, path) ? first : withFewestNeeds(finding, first, reducing);
+    FailureStore.Kept kept = isCell ? first : withFewestNeeds(finding, first, reducing);
     Shrinker.Shrunk shrunk = kept.shrunk().orElseThrow();
     Signature signature = Signature.of(shrunk.failure(), shrunk.scenario(), space);
     boolean isDuplicate = settled().stream().anyMatch(signature::is);
@@ -234,8 +241,16 @@ final class Triage implements SearchListener {
 
     examined.add(path);
     if (isDuplicate) {
-      note(path, "it is a failure that is listed already");
+      if (!isCell) {
+        note(path, "it is a failure that is listed already");
+      }
       forget(path);
+      return;
+    }
+    if (isCell) {
+      forget(path);
+      fresh.put(finding, kept);
+      listAsNew(path, signature, directory, "");
       return;
     }
     Optional<String> withoutUpgrade =

@@ -7,6 +7,7 @@ import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.ActionFault;
@@ -109,6 +110,19 @@ final class TrialCounts {
     return undecide(tried.trials() - tried.undecided(), NO_COMPARISON, command);
   }
 
+  /** Counts all trials as undecided, since the stack has started in none. */
+  synchronized void lackStart(String why, String command) {
+    tried =
+        new Tried(
+            tried.trials(),
+            0,
+            tried.faults(),
+            tried.struck(),
+            tried.spared(),
+            List.of(new Tried.Reason(why, tried.trials(), command)),
+            tried.curves());
+  }
+
   private Optional<String> undecide(long trials, String why, String command) {
     if (trials <= 0) {
       return Optional.empty();
@@ -132,7 +146,10 @@ final class TrialCounts {
   }
 
   synchronized boolean hasUpgraded() {
-    return faults.keySet().stream().anyMatch(fault -> fault.endsWith(":" + ActionFault.UPGRADE));
+    return faults.keySet().stream()
+        .anyMatch(
+            fault ->
+                fault.endsWith(":" + ActionFault.UPGRADE) || fault.equals(WalkStep.Recreate.WORD));
   }
 
   synchronized void update(ExplorationProgress progress, FailureStore store) {

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.stack;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -83,6 +84,13 @@ public record ComposeService(String name, JsonNode keys) {
 
   public List<VolumeMount> volumes() {
     return keys.path("volumes").valueStream().map(VolumeMount::of).toList();
+  }
+
+  /** Returns how long a stop waits before it kills. */
+  public Duration stopGrace() {
+    return keys.has("stop_grace_period")
+        ? ComposeValues.duration(keys.path("stop_grace_period")).orElse(Duration.ZERO)
+        : Duration.ofSeconds(10);
   }
 
   public boolean hasOwnNetwork() {

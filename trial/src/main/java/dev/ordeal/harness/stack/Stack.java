@@ -7,10 +7,13 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The services of a Compose project.
@@ -145,5 +148,45 @@ public record Stack(List<ComposeService> services) {
                     && each.ports().isEmpty())
         .map(ComposeService::name)
         .toList();
+  }
+
+  /**
+   * Returns the services that get another version of an image: those among the candidates whose
+   * image has its name, or else all candidates if they have one image.
+   *
+   * @param imageOf tells their present images apart
+   */
+  public static List<ComposeService> getting(
+      String image, List<ComposeService> candidates, Function<ComposeService, String> imageOf) {
+    List<ComposeService> named =
+        candidates.stream()
+            .filter(
+                each ->
+                    each.text("image")
+                        .map(Stack::repository)
+                        .equals(Optional.of(repository(image))))
+            .toList();
+    if (named.isEmpty() && candidates.stream().map(imageOf).distinct().count() > 1) {
+      throw new IllegalArgumentException(
+          "the nodes have different images, and none is a version of %s: name those that get it with --services"
+              .formatted(image));
+    }
+    return named.isEmpty() ? candidates : named;
+  }
+
+  private static String repository(String image) {
+    return image.replaceFirst("(:[^/@]*)?(@.*)?$", "");
+  }
+
+  /**
+   * Returns whether another service lives in a namespace of this one, and so is tied to its
+   * container.
+   */
+  public boolean lendsNamespace(String service) {
+    return services.stream()
+        .anyMatch(
+            other ->
+                Stream.of("network_mode", "pid", "ipc")
+                    .anyMatch(key -> other.text(key).equals(Optional.of("service:" + service))));
   }
 }

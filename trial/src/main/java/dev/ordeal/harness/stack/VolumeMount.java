@@ -64,4 +64,9 @@ public record VolumeMount(JsonNode keys, boolean relabels) {
   public boolean changesFiles() {
     return !isReadOnly() || relabels;
   }
+
+  public boolean isAnonymous() {
+    return keys.path("type").asText("volume").equals("volume")
+        && keys.path("source").asText("").isEmpty();
+  }
 }

@@ -73,6 +73,12 @@ public interface ServicesTarget extends JoiningTarget {
 
   Target clients();
 
+  /**
+   * Returns the image that a new container gets on Docker, for each service that {@code upgrade-to}
+   * is for.
+   */
+  Map<String, String> nextImages();
+
   /** Returns the nodes of each role. */
   List<List<String>> nodesOfRoles();
 

@@ -102,6 +102,16 @@ public final class CommandLines {
       return Optional.of(
           "only a service of a Compose file can move, and not one with 'ipv4_address'");
     }
+    boolean hasServices = !ServicesTarget.servicesOf(target).isEmpty();
+    if (step instanceof WalkStep.Recreate && !hasServices) {
+      return Optional.of("only a service of a Compose file can get a new container");
+    }
+    if (hasServices
+        && step instanceof WalkStep.Operate operate
+        && operate.procedure() == WalkStep.Procedure.REPLACE) {
+      return Optional.of(
+          "'replace' changes the members of a cluster: for a new container, write 'recreate'");
+    }
     if (before.contains(new WalkStep.FailSuite())) {
       return Optional.of("'fail tests' ends the trial, so it must be the last step");
     }

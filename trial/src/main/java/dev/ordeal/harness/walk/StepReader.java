@@ -160,6 +160,7 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
       }
       case WalkStep.FailDns.WORD -> new WalkStep.FailDns(nodes(first, words));
       case WalkStep.Move.WORD -> new WalkStep.Move(nodes(first, words));
+      case WalkStep.Recreate.WORD -> new WalkStep.Recreate(nodes(first, words));
       case "back" -> new WalkStep.Back(nodes(first, words));
       case "reset" -> new WalkStep.Reset(nodes(first, words));
       case "wait" -> new WalkStep.Wait(TimeText.nanos(String.join(" ", words)));

@@ -39,6 +39,7 @@ public final class StepText {
           "rollback",
           "restart",
           WalkStep.Move.WORD,
+          WalkStep.Recreate.WORD,
           WalkStep.FailDns.WORD,
           "remove",
           "add",
@@ -104,6 +105,9 @@ public final class StepText {
     }
     if (step instanceof WalkStep.Move) {
       return WalkStep.Move.WORD + " " + nodes;
+    }
+    if (step instanceof WalkStep.Recreate) {
+      return WalkStep.Recreate.WORD + " " + nodes;
     }
     if (step instanceof WalkStep.FailDns) {
       return WalkStep.FailDns.WORD + " " + nodes;

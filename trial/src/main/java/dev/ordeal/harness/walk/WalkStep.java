@@ -221,6 +221,18 @@ public sealed interface WalkStep {
     }
   }
 
+  /**
+   * Stops containers gracefully one after the other, and starts a new one with the volumes of each.
+   */
+  record Recreate(List<String> nodes) implements WalkStep {
+    public static final String WORD = "recreate";
+
+    @Override
+    public Recreate with(List<String> others) {
+      return new Recreate(others);
+    }
+  }
+
   /** Drops the DNS queries of containers, until a {@link Fast}. */
   record FailDns(List<String> nodes) implements WalkStep {
     public static final String WORD = "fail-dns";

@@ -39,8 +39,15 @@ public record CommandWorkload(Settings settings) implements Unlisted {
       new Setting<>(
           "allow-doubles", ValueType.flag(), false, "Whether an item may be finished twice");
 
+  static final Setting<Boolean> NO_DOWNTIME =
+      new Setting<>(
+          "no-downtime",
+          ValueType.flag(),
+          false,
+          "Whether a graceful stop must finish the requests under way, within its grace period");
+
   public CommandWorkload() {
-    this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT, DOUBLES));
+    this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT, DOUBLES, NO_DOWNTIME));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.recovery.GracefulStops;
 import dev.ordeal.harness.recovery.ItemLedger;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
@@ -31,6 +32,7 @@ final class ItemClients {
   private final PlacedCheck lookUp;
   private final boolean isList;
   private final Settings settings;
+  private final GracefulStops stops;
   private ItemLedger ledger = new ItemLedger();
   private int nextId = ItemLedger.FIRST_ID;
   private int usualMentions;
@@ -45,6 +47,7 @@ final class ItemClients {
   private long itemNanos;
 
   private long lastMissedNanos;
+  private long writeNanos;
 
   /** What follows once all clients have stopped; empty while they are to go on. */
   private Optional<Runnable> afterWrites = Optional.empty();
@@ -53,13 +56,22 @@ final class ItemClients {
   private Optional<String> lookUpError = Optional.empty();
 
   ItemClients(
-      RunningTrial trial, CommandHistory history, TestSuite.Items items, Settings settings) {
+      RunningTrial trial,
+      CommandHistory history,
+      TestSuite.Items items,
+      Settings settings,
+      GracefulStops stops) {
+    this.stops = stops;
     this.trial = trial;
     this.history = history;
     this.settings = settings;
     write = PlacedCheck.of(trial, items.write()).get(0);
     lookUp = PlacedCheck.of(trial, items.lookUp()).get(0);
     isList = items.isList();
+  }
+
+  ItemLedger.Wrong wrong() {
+    return ledger.wrong().orElseThrow();
   }
 
   int newId() {
@@ -133,7 +145,7 @@ final class ItemClients {
     writing = CLIENTS;
     hurryUntilNanos = now() + 2 * BURST;
     for (int client = 0; client < CLIENTS; client++) {
-      after(client * QUICK_PAUSE / CLIENTS, () -> keepWriting(now()));
+      after(client * Math.min(BURST, writeNanos + QUICK_PAUSE) / CLIENTS, () -> keepWriting(now()));
     }
     after(BURST, then);
   }
@@ -160,14 +172,17 @@ final class ItemClients {
 
   private void write(int id, Consumer<Optional<String>> then) {
     ledger.written(id);
+    long began = now();
     Consumer<Optional<String>> record = history.beginWrite(id, write.name());
     write.run(
         OptionalInt.of(id),
         COMMAND_LIMIT,
         ended -> {
           if (ended.problem().isEmpty()) {
-            ledger.accepted(id, trial.recorder().now());
+            ledger.accepted(id, now());
+            writeNanos = now() - began;
           }
+          stops.requestEnded(began, write::runsOn, ended.error());
           record.andThen(then).accept(ended.error());
         });
   }

@@ -2,6 +2,7 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.report.secret.Secrets;
@@ -21,8 +22,6 @@ record PlacedCheck(
     String name,
     Optional<Containers.Container> container,
     TestSuite.Check check) {
-  private static final int LINES_OF_ERROR = 3;
-  private static final int ERROR_CHARS = 300;
 
   /** How it ended. The output may hold secrets. */
   record Ended(String output, Optional<String> problem) {
@@ -31,7 +30,7 @@ record PlacedCheck(
     }
 
     Optional<String> error() {
-      return problem.map(words -> words + lastLines(shown()));
+      return problem.map(words -> words + ErrorLines.cause(shown()).map(": "::concat).orElse(""));
     }
   }
 
@@ -124,11 +123,7 @@ record PlacedCheck(
         .map(code -> "exited with code " + code);
   }
 
-  private static String lastLines(String output) {
-    List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
-    String text =
-        String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES_OF_ERROR), lines.size()))
-            .replaceAll("[\\s\\p{Cntrl}]+", " ");
-    return text.isEmpty() ? "" : ": " + text.substring(Math.max(0, text.length() - ERROR_CHARS));
+  boolean runsOn(String node) {
+    return container.flatMap(Containers.Container::node).equals(Optional.of(node));
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.ControlRule;
+import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
@@ -17,20 +18,15 @@ import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Runs a stack's ordinary tests and restarts its services, as the {@link Rule}s of recovery ask.
@@ -43,6 +39,7 @@ final class RecoveryCheck implements OwnTests {
   private CommandHistory history;
   private SuiteRunner tests;
   private ServiceExits exits;
+  private RecoveryEvidence evidence;
   private Optional<ItemClients> items;
   private Optional<Baseline> baseline = Optional.empty();
   private RecoveryListener listener;
@@ -75,7 +72,11 @@ final class RecoveryCheck implements OwnTests {
     history = new CommandHistory(trial.recorder());
     listener = walk.orElse(null) instanceof RecoveryListener own ? own : RecoveryListener.NONE;
     exits = new ServiceExits((Containers) trial.deployment());
-    items = suite.items().map(commands -> new ItemClients(trial, history, commands, settings));
+    evidence = new RecoveryEvidence(trial, settings.get(CommandWorkload.NO_DOWNTIME));
+    items =
+        suite
+            .items()
+            .map(commands -> new ItemClients(trial, history, commands, settings, evidence.stops()));
     if (suite.setup().isEmpty()) {
       start(walk);
       return;
@@ -119,6 +120,7 @@ final class RecoveryCheck implements OwnTests {
       baseline = Optional.of(new Baseline(lastRunNanos, exits.watchRunning()));
       soundNanos = now();
       listener.started(baseline.get());
+      evidence.beforeFirstFault();
       Runnable faults = () -> amidWrites(() -> driver.beginFaults(walk));
       items.ifPresentOrElse(
           clients -> clients.learn(unfit -> unfit.ifPresentOrElse(this::endUnfit, faults)), faults);
@@ -150,6 +152,32 @@ final class RecoveryCheck implements OwnTests {
     } else {
       runWhileDown();
     }
+  }
+
+  /** Where downtime is forbidden and no clients write, a run of the tests must meet the stop. */
+  @Override
+  public void stopping(String node, Runnable stop) {
+    Runnable counted =
+        () -> {
+          evidence.stops().began(node, now());
+          stop.run();
+        };
+    if (items.isEmpty() && settings.get(CommandWorkload.NO_DOWNTIME) && tests.isIdle()) {
+      tests.run(runLimit(), this::ranInFault);
+      trial.scheduler().schedule(now() + baseline.orElseThrow().runNanos() / 2, counted);
+    } else {
+      counted.run();
+    }
+  }
+
+  @Override
+  public void stopped(String node) {
+    evidence.stopped(node);
+  }
+
+  @Override
+  public void discarded(DiscardedFiles files) {
+    evidence.discarded(files);
   }
 
   private void amidWrites(Runnable then) {
@@ -197,18 +225,21 @@ final class RecoveryCheck implements OwnTests {
 
   private void ranInFault(Observation run) {
     runsInFaults.add(run);
+    if (!suite.isOfHealth()) {
+      evidence.stops().requestEnded(run.beganNanos(), tests::runsOn, run.testError());
+    }
     passedInFault |=
         run.testError().isEmpty()
             && !trial.nemesis().inForce().isEmpty()
             && trial.nemesis().changedAtNanos() <= run.beganNanos();
   }
 
-  private void goOn(RecoveryResult result, Runnable then) {
+  private void goOn(RecoveryResult plain, Runnable then) {
+    RecoveryResult result = tell(plain);
     if (!result.outcome().isPass()) {
-      end(result);
+      record(result);
       return;
     }
-    tell(result);
     checked = Optional.of(result);
     soundNanos = now();
     soundSteps = driver.taken().size();
@@ -249,8 +280,7 @@ final class RecoveryCheck implements OwnTests {
     if (hasNewFaults()) {
       awaitRecovery(suspects(), this::end);
     } else if (checked.isPresent() && newSteps().isEmpty()) {
-      history.recovered(checked.get());
-      driver.endTrial();
+      record(checked.get());
     } else {
       watch(WalkStep.WatchSuite.USUAL, this::end);
     }
@@ -305,6 +335,7 @@ final class RecoveryCheck implements OwnTests {
           Observation seen = run.with(exits.look());
           listener.observed(seen);
           Rule.Next next = rule.after(seen);
+          evidence.observed(rule, seen, next);
           if (next instanceof Rule.Done done) {
             then.accept(done.result());
           } else {
@@ -317,10 +348,13 @@ final class RecoveryCheck implements OwnTests {
     if (next instanceof Rule.RunAt run) {
       trial.scheduler().schedule(Math.max(now(), run.nanos()), then);
     } else if (next instanceof Rule.Restart restart) {
-      Set<String> nodes =
-          nodes(services().stream().filter(each -> each.name().equals(restart.service())).toList());
-      Cluster cluster = trial.deployment().cluster();
-      whenDone(cluster.kill(nodes), () -> whenDone(cluster.start(nodes), then));
+      List<String> nodes =
+          services().stream()
+              .filter(each -> each.name().equals(restart.service()))
+              .flatMap(each -> each.nodes().stream())
+              .toList();
+      driver.take(
+          List.of(new WalkStep.Out(WalkStep.Way.KILL, nodes), new WalkStep.Back(nodes)), then);
     } else {
       // A trigger counts from the start of the trial, so it would not come again.
       driver.take(
@@ -332,31 +366,18 @@ final class RecoveryCheck implements OwnTests {
     }
   }
 
-  private static Set<String> nodes(List<Service> services) {
-    return services.stream()
-        .flatMap(each -> each.nodes().stream())
-        .collect(Collectors.toCollection(LinkedHashSet::new));
-  }
-
-  private void whenDone(CompletionStage<?> work, Runnable then) {
-    work.whenComplete(
-        (result, failure) ->
-            trial
-                .scheduler()
-                .execute(
-                    () -> {
-                      work.toCompletableFuture().join();
-                      then.run();
-                    }));
-  }
-
-  private void tell(RecoveryResult result) {
+  private RecoveryResult tell(RecoveryResult plain) {
+    RecoveryResult result = evidence.complete(plain, newSteps(), soundNanos, items);
     listener.decided(result, trial.recorder().effectiveFaults() > soundFaults);
     soundFaults = trial.recorder().effectiveFaults();
+    return result;
   }
 
   private void end(RecoveryResult result) {
-    tell(result);
+    record(tell(result));
+  }
+
+  private void record(RecoveryResult result) {
     history.recovered(result);
     driver.endTrial();
   }

@@ -1,8 +1,19 @@
 package dev.ordeal.harness.drive.commands;
 
+import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.walk.WalkStep;
 
 /** Takes the steps of a walk that run the user's tests. */
 public interface StepRunner {
   void take(WalkStep step, Runnable then);
+
+  /** Hears that a node is about to be stopped gracefully, which {@code stop} does. */
+  default void stopping(String node, Runnable stop) {
+    stop.run();
+  }
+
+  default void stopped(String node) {}
+
+  /** Hears that a new container lacks what the old one had written. */
+  default void discarded(DiscardedFiles files) {}
 }

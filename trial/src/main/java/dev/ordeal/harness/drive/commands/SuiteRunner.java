@@ -85,4 +85,12 @@ final class SuiteRunner {
           }
         });
   }
+
+  boolean runsOn(String node) {
+    return parts.stream().anyMatch(part -> part.runsOn(node));
+  }
+
+  boolean isIdle() {
+    return queue.isEmpty();
+  }
 }

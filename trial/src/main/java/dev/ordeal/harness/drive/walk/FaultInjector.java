@@ -3,10 +3,11 @@ package dev.ordeal.harness.drive.walk;
 import dev.ordeal.harness.drive.NemesisProcess;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.Victims;
+import dev.ordeal.harness.drive.commands.StepRunner;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.machine.MachineCluster;
+import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
@@ -79,6 +80,7 @@ public class FaultInjector {
 
   private final NemesisProcess nemesis;
   private final Deployment deployment;
+  private final Optional<StepRunner> tests;
 
   /** The cluster that gets the faults. In a simulation, they take no time there. */
   private final Cluster cluster;
@@ -101,6 +103,11 @@ public class FaultInjector {
   private int numbers;
 
   protected FaultInjector(RunningTrial trial) {
+    this(trial, Optional.empty());
+  }
+
+  FaultInjector(RunningTrial trial, Optional<StepRunner> tests) {
+    this.tests = tests;
     this.deployment = trial.deployment();
     this.nemesis = trial.nemesis();
     this.numbers = nemesis.highestNumber();
@@ -152,13 +159,24 @@ public class FaultInjector {
       goOn(alone, () -> whileStopped(node, change, then));
       return;
     }
+    Runnable stop = () -> shutDown(node, change, then);
+    tests.ifPresentOrElse(listener -> listener.stopping(node, stop), stop);
+  }
+
+  private void shutDown(String node, Consumer<Runnable> change, Runnable then) {
+    List<String> alone = List.of(node);
     FaultInjection stop = injection(SHUTDOWN, node, Map.of("nodes", alone));
     Runnable start =
         () ->
             goOn(
                 !runs(node) && inForce.get(node).injection().equals(stop) ? alone : List.of(),
                 then);
-    Join stopped = new Join(() -> change.accept(start));
+    Join stopped =
+        new Join(
+            () -> {
+              tests.ifPresent(listener -> listener.stopped(node));
+              change.accept(start);
+            });
     begin(node, stop, deployment.cluster(), stopped);
     inForce.put(node, new InForce(numbers, stop, cluster));
     stopped.run();
@@ -174,6 +192,32 @@ public class FaultInjector {
               "its address is now " + ((Containers) deployment).move(node));
           start.run();
         },
+        then);
+  }
+
+  void recreate(String node, Consumer<DiscardedFiles> discarded, Runnable then) {
+    whileStopped(
+        node,
+        start ->
+            ((Containers) deployment)
+                .recreate(node)
+                .whenComplete(
+                    (files, failure) ->
+                        deployment
+                            .loop()
+                            .execute(
+                                () -> {
+                                  if (failure != null) {
+                                    throw new IllegalStateException(
+                                        failure.getCause().getMessage(), failure);
+                                  }
+                                  DiscardedFiles.of(node, files).ifPresent(discarded);
+                                  note(
+                                      WalkStep.Recreate.WORD,
+                                      List.of(node),
+                                      "it has a new container");
+                                  start.run();
+                                })),
         then);
   }
 
@@ -336,7 +380,7 @@ public class FaultInjector {
         begin(
             node,
             step.way() == Way.VANISH
-                ? new VanishFault((JvmDeployment) deployment, node)
+                ? new VanishFault((Containers) deployment, node)
                 : injection(step.way().fault(), node, Map.of("nodes", List.of(node))),
             all);
       }

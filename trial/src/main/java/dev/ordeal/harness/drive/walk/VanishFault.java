@@ -1,6 +1,6 @@
 package dev.ordeal.harness.drive.walk;
 
-import dev.ordeal.harness.environment.jvm.JvmDeployment;
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence;
@@ -8,11 +8,10 @@ import dev.ordeal.nemesis.FaultInjection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A simulated machine disappears without closing its connections, and returns with its files. */
-record VanishFault(JvmDeployment deployment, String what) implements FaultInjection {
+/** A machine disappears without closing its connections, and returns with its files. */
+record VanishFault(Containers containers, String what) implements FaultInjection {
   @Override
   public String family() {
     return WalkStep.Way.VANISH.fault();
@@ -25,10 +24,7 @@ record VanishFault(JvmDeployment deployment, String what) implements FaultInject
 
   @Override
   public CompletionStage<Evidence> inject(Cluster cluster) {
-    deployment.vanish(what);
-    return CompletableFuture.completedFuture(
-        Evidence.same(
-            List.of(what), Evidence.Status.INSTALLED, "its machine is gone, and its files stay"));
+    return containers.silentKill(what);
   }
 
   @Override

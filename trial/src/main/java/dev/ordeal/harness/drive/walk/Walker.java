@@ -7,6 +7,7 @@ import dev.ordeal.harness.drive.walk.WalkClients.Request;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.RandomWalk;
@@ -84,7 +85,7 @@ public final class Walker implements Walk.Position {
     this.traps = traps;
     // If the workload's generator drives the clients, faults go on until the time limit.
     this.untilNanos = walk.drivesClients() ? 0 : trial.limitNanos();
-    this.faults = new FaultInjector(trial);
+    this.faults = new FaultInjector(trial, commands);
     this.clients = new WalkClients(trial.clients(), trial.workload());
     this.walk = walk;
     this.nodes = trial.deployment().cluster().nodes();
@@ -214,7 +215,7 @@ public final class Walker implements Walk.Position {
             : Optional.empty();
     taken.add(new Taken(step, nowNanos(), cost(), trap));
     noteOut();
-    if (step instanceof WalkStep.Operate) {
+    if (step instanceof WalkStep.Operate || step instanceof WalkStep.Recreate) {
       recovering.noteOut(step.nodes(), nowNanos());
     }
     if (step instanceof WalkStep.Scheduled line) {
@@ -252,6 +253,8 @@ public final class Walker implements Walk.Position {
       commands.orElseThrow().take(step, then);
     } else if (step instanceof WalkStep.Move) {
       each(step.nodes(), faults::move, then);
+    } else if (step instanceof WalkStep.Recreate) {
+      each(step.nodes(), (node, rest) -> faults.recreate(node, this::noteDiscarded, rest), then);
     } else if (step instanceof WalkStep.FailDns) {
       each(step.nodes(), faults::failDns, then);
     } else if (step instanceof WalkStep.Write) {
@@ -273,6 +276,13 @@ public final class Walker implements Walk.Position {
       each(step.nodes(), (node, rest) -> read(node, clients.missedReads(node), rest), then);
     } else {
       then.run();
+    }
+  }
+
+  private void noteDiscarded(DiscardedFiles files) {
+    commands.ifPresent(tests -> tests.discarded(files));
+    if (!remarks.contains(files.words())) {
+      remarks.add(files.words());
     }
   }
 

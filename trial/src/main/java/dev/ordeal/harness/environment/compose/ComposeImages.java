@@ -5,15 +5,17 @@ import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageCache;
+import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.linux.ContainerOptions;
 import dev.ordeal.simulator.linux.Mount;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The image of each service in one trial, and what a scenario records of them. */
@@ -26,31 +28,14 @@ record ComposeImages(Map<String, String> digests) {
    * the name decides.
    */
   ComposeImages replacing(List<Replica> candidates, String name, String digest) {
-    List<Replica> named =
-        candidates.stream()
-            .filter(
-                replica ->
-                    replica
-                        .service()
-                        .text("image")
-                        .map(ComposeImages::repository)
-                        .equals(Optional.of(repository(name))))
-            .toList();
-    List<Replica> chosen = named.isEmpty() ? candidates : named;
+    Function<ComposeService, String> imageOf = service -> digests.get(service.name());
     List<String> old =
-        chosen.stream().map(replica -> digests.get(replica.service().name())).distinct().toList();
-    if (named.isEmpty() && old.size() > 1) {
-      throw new IllegalArgumentException(
-          "the nodes have different images, and none is a version of %s: name those that get it with --services"
-              .formatted(name));
-    }
+        Stack.getting(name, candidates.stream().map(Replica::service).toList(), imageOf).stream()
+            .map(imageOf)
+            .toList();
     Map<String, String> changed = new TreeMap<>(digests);
     changed.replaceAll((service, own) -> old.contains(own) ? digest : own);
     return new ComposeImages(changed);
-  }
-
-  private static String repository(String image) {
-    return image.replaceFirst("(:[^/@]*)?(@.*)?$", "");
   }
 
   CachedImage of(String service) {

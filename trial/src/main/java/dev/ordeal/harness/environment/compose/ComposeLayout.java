@@ -93,9 +93,10 @@ public record ComposeLayout(
   }
 
   /** Says which container each node is. */
-  String inWords() {
-    return nodes.entrySet().stream()
-            .map(node -> node.getKey() + " is " + shortName(node.getValue()))
+  String inWords(boolean hasNumbers) {
+    return (hasNumbers ? "" : "faults hit ")
+        + nodes.entrySet().stream()
+            .map(node -> (hasNumbers ? node.getKey() + " is " : "") + shortName(node.getValue()))
             .collect(Collectors.joining(", "))
         + (serving.size() < nodes.size() ? "; clients talk to " + String.join(", ", serving) : "")
         + (others.isEmpty()

@@ -25,7 +25,7 @@ final class ComposeSettings {
   static final Setting<String> NODES =
       text(DockerEnvironment.SERVICES, "NAMES", "Services that are nodes");
   static final Setting<String> SERVING =
-      text("client-services", "NAMES", "Services that clients talk to");
+      text(ComposeTarget.SERVING, "NAMES", "Services that clients talk to");
   static final Setting<String> JOBS =
       text("jobs", "NAMES", "Services that must have ended before a trial begins");
   static final Setting<String> TESTS =

@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +64,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   /** The setting that names the {@link TestSuite}. It decides which services are nodes. */
   public static final String TESTS = "tests";
 
-  /** The setting that says that nothing was prepared for the simulator. */
+  /** The setting that names the services with clients. Under ordinary tests it only says that the roles are known. */
+public static final String SERVING = "client-services";
+
+/** The setting that says that nothing was prepared for the simulator. */
   public static final String ON_DOCKER = "on-docker";
 
   /** How long a migration may take. */
@@ -159,8 +163,23 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     return of(target).filter(compose -> compose.simulated.isEmpty()).map(compose -> compose.host);
   }
 
+  /**
+   * Returns the target to begin again with, if services that it took for servers have ended by
+   * themselves.
+   */
+  public Optional<ComposeTarget> withNewJobs(List<String> ended, Consumer<String> notes) {
+    if (jobs().containsAll(ended)
+        || services().stream().allMatch(each -> ended.contains(each.name()))) {
+      return Optional.empty();
+    }
+    notes.accept(
+        "%1$s ended with exit code 0 without a fault, so it counts as a job and has no row; --set jobs=%1$s saves a start"
+            .formatted(String.join(",", ended)));
+    return Optional.of(withJobs(ended));
+  }
+
   /** Returns a copy in which these services are jobs, and not nodes. */
-  public ComposeTarget withJobs(List<String> ended) {
+  ComposeTarget withJobs(List<String> ended) {
     String nodes =
         services().stream()
             .map(Service::name)
@@ -170,7 +189,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
         with(
             Map.of(
                 ComposeSettings.NODES.name(),
-                nodes,
+                nodes, SERVING, nodes,
                 ComposeSettings.JOBS.name(),
                 Stream.concat(jobs().stream(), ended.stream())
                     .distinct()
@@ -249,7 +268,8 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   /** Says which container each node is, and what the simulation leaves out. */
   public List<String> notes() {
-    List<String> notes = new ArrayList<>(List.of(layout.inWords()));
+    List<String> notes =
+        new ArrayList<>(List.of(layout.inWords(suite.isEmpty() || shownNames().isEmpty())));
     suite.map(TestSuite::note).ifPresent(notes::add);
     simulated.map(SimulatedStack::notes).ifPresent(notes::addAll);
     return notes;
@@ -450,6 +470,20 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
                         next,
                         UPGRADE_TO.name(),
                         UPGRADE_TO.standard())));
+  }
+
+  @Override
+  public Map<String, String> nextImages() {
+    Map<String, String> next = new TreeMap<>();
+    upgradeTo()
+        .ifPresent(
+            image ->
+                Stack.getting(
+                        image,
+                        layout.nodes().values().stream().map(Replica::service).toList(),
+                        each -> each.text("image").orElse(each.name()))
+                    .forEach(service -> next.put(service.name(), image)));
+    return next;
   }
 
   @Override

@@ -35,10 +35,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
     if (ComposeTarget.hostOf(target).isPresent()) {
       return byNames(target);
     }
-    if (Judge.of(target) == Judge.TEST_COMMANDS
-        && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()
-        && (ComposeSettings.hasCommands(target.settings())
-            || TestServices.in(target.stack(), target.simulation()::image).isEmpty())) {
+    if (mustGuessTests(target)) {
       return decide(
           (ComposeTarget)
               target.with(
@@ -55,7 +52,24 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
         .decided();
   }
 
-  /** On Docker a start is too costly for this. A job with another name shows when it ends. */
+  private static boolean mustGuessTests(ComposeTarget target) {
+    return Judge.of(target) == Judge.TEST_COMMANDS
+        && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()
+        && (ComposeSettings.hasCommands(target.settings())
+            || TestServices.in(target.stack(), target.simulation()::image).isEmpty());
+  }
+
+  /**
+   * Decides for a search of a stack with ordinary tests, which can begin again if it meets an
+   * unknown job.
+   */
+  public static Optional<Target> withoutStart(Target target) {
+    return ComposeTarget.of(target)
+        .filter(stack -> stack.suite().isPresent() || mustGuessTests(stack))
+        .map(ServiceRoles::byNames);
+  }
+
+  /** A start may cost minutes. A job with another name shows when it ends. */
   private static Target byNames(ComposeTarget target) {
     if (target.suite().isEmpty()) {
       return byNames(
@@ -63,8 +77,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
               target.with(
                   Map.of(ComposeTarget.TESTS, target.suiteChoice().guess(target.settings()))));
     }
-    if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isPresent()) {
-      return target;
+    if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isPresent()) { return target.withJobs(target.stack().likelyJobs().stream().filter(job -> target.services().stream().noneMatch(each -> each.name().equals(job))).toList());
     }
     List<String> tests =
         Stream.concat(target.stack().tests().stream(), target.suite().get().ownService().stream())

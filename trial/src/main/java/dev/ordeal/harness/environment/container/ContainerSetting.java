@@ -14,8 +14,7 @@ public enum ContainerSetting {
   PROGRAM(
       Treatment.SIMULATED,
       """
-      command entrypoint environment env_file user group_add working_dir init read_only
-      stop_signal stdin_open
+      command entrypoint environment env_file user group_add working_dir init read_only stop_signal stop_grace_period stdin_open
       """,
       "Cmd Entrypoint Env User GroupAdd WorkingDir Init ReadonlyRootfs StopSignal OpenStdin",
       ""),
@@ -36,7 +35,7 @@ public enum ContainerSetting {
       Treatment.SIMULATED,
       "depends_on.*.{condition,required,restart} links",
       "",
-      "order the first start. As on Docker, a restart waits for nothing"),
+      "order the first start. As on Docker, a restart waits for nothing. `restart` needs tests or test commands"),
   START_HOOKS(
       Treatment.SIMULATED,
       "post_start.{command,user,working_dir,environment}",
@@ -51,7 +50,7 @@ public enum ContainerSetting {
       Treatment.SIMULATED,
       "scale deploy.replicas",
       "",
-      "the service's name has the addresses of all"),
+      "the service's name has the addresses of all, in changing order"),
   NETWORKS(
       Treatment.SIMULATED,
       """
@@ -165,9 +164,9 @@ public enum ContainerSetting {
       "the volume is a new one, which begins with what the image has there"),
   STOPPING(
       Treatment.NOTED,
-      "stop_grace_period pre_stop",
+      "pre_stop",
       "StopTimeout AutoRemove",
-      "a container is stopped without hooks or a time limit of its own, and is not removed"),
+      "a container is stopped without hooks or the time limit of the Engine API, and is not removed"),
   ENGINE_SOCKET(Treatment.NOTED, "", "", "Docker's socket is there, but refuses every connection"),
   TMPFS_OPTIONS(
       Treatment.NOTED,

@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.RealTimeLoop;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.environment.local.link.Traffic;
 import dev.ordeal.harness.environment.real.NodeQuery;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.target.CheckedTarget;
@@ -14,21 +15,30 @@ import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Cluster;
+import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A trial's view of containers that Ordeal did not create. */
 final class BorrowedDeployment implements Deployment, Containers {
+  private static final Pattern TIMED =
+      Pattern.compile("(?s)(\\d{4}-[\\d-]{5}T[\\d:]{8}\\.\\d{9}Z) (.*)");
   private static final Duration READY_LIMIT = Duration.ofSeconds(5);
 
   private final Target target;
@@ -39,6 +49,10 @@ final class BorrowedDeployment implements Deployment, Containers {
   private final Optional<CommandContainers> commands;
   private final RealCluster cluster;
   private final ExitWatcher exits;
+
+  /** The output of the earlier containers of each name. */
+  private final Map<String, String> replacedLogs = new HashMap<>();
+
   private final RealTimeLoop loop = new RealTimeLoop();
 
   /** When the collected logs begin. Containers older than the trial may have months of logs. */
@@ -122,6 +136,59 @@ final class BorrowedDeployment implements Deployment, Containers {
         each.stop();
       }
     }
+  }
+
+  @Override
+  public CompletionStage<List<String>> recreate(String node) {
+    String container = processes.get(node).container();
+    replacedLogs.put(container, timedLog(container));
+    return commands.orElseThrow().replace(container);
+  }
+
+  private String timedLog(String container) {
+    String earlier = replacedLogs.getOrDefault(container, "");
+    try {
+      return earlier + new NodeLogs(borrowed.engine().client()).timedTail(container);
+    } catch (RuntimeException e) {
+      borrowed.note("the log of a container cannot be read: " + EngineError.of(e));
+      return earlier;
+    }
+  }
+
+  @Override
+  public CompletionStage<Evidence> silentKill(String node) {
+    borrowed.inNetwork(node, NodeNetwork.PROGRAM, "silence");
+    return cluster.kill(Set.of(node));
+  }
+
+  @Override
+  public List<LogEntry> log(String service) {
+    Instant zero = Instant.now().minusNanos(loop.now());
+    return containers.stream()
+        .filter(each -> each.service().equals(service))
+        .flatMap(each -> timedLog(each.id()).lines())
+        .map(TIMED::matcher)
+        .filter(Matcher::matches)
+        .map(
+            line ->
+                new LogEntry(
+                    Duration.between(zero, Instant.parse(line.group(1))).toNanos(), line.group(2)))
+        .toList();
+  }
+
+  @Override
+  public List<Traffic> traffic(List<String> formerAddresses) {
+    List<String> counted =
+        Stream.concat(
+                formerAddresses.stream(),
+                containers.stream().flatMap(each -> each.addresses().stream()))
+            .distinct()
+            .toList();
+    return Parallel.each(containers.get(0).workers(), containers, each -> each.traffic(counted))
+        .values()
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   @Override
@@ -215,6 +282,11 @@ final class BorrowedDeployment implements Deployment, Containers {
   @Override
   public void collectLogs(Path directory) throws IOException {
     for (NodeContainer process : processes.values()) {
+      if (replacedLogs.containsKey(process.container())) {
+        Files.writeString(
+            Files.createDirectories(directory.resolve(process.node())).resolve(NODE_LOG),
+            replacedLogs.get(process.container()));
+      }
       new NodeLogs(borrowed.engine().client(), logsSince)
           .copy(process.container(), List.of(), directory.resolve(process.node()));
     }
@@ -226,6 +298,7 @@ final class BorrowedDeployment implements Deployment, Containers {
     cluster.close();
     try {
       commands.flatMap(CommandContainers::host).ifPresent(HostCommands::kill);
+      commands.ifPresent(CommandContainers::stopReplacing);
       borrowed.close();
     } finally {
       commands.ifPresent(CommandContainers::close);

@@ -88,11 +88,7 @@ record Borrower(
     }
     Set<String> shared = new TreeSet<>(loans.get(0).addresses().keySet());
     loans.forEach(loan -> shared.retainAll(loan.addresses().keySet()));
-    if (ofLinks.isPresent()
-        && shared.isEmpty()
-        && (!isJudgedByTests()
-            || plan.faults().contains(Capability.DELAY)
-            || plan.faults().contains(Capability.LOSS))) {
+    if (ofLinks.isPresent() && shared.isEmpty() && !isJudgedByTests()) {
       throw refusal(ofLinks.get(), "a network that all containers are in");
     }
     NodePorts ports = new NodePorts(target, loans);
@@ -174,7 +170,12 @@ record Borrower(
         .forEach(words -> Secrets.learn(List.of(words)));
     ComposeSecrets.learnMounted(found);
     Loan loan =
-        new Loan(engine.client(), node, found.getId(), Loan.addresses(found), ofLinks.isPresent());
+        new Loan(
+            engine.client(),
+            node,
+            commands.isPresent() ? CommandContainers.nameOf(found) : found.getId(),
+            Loan.addresses(found),
+            ofLinks.isPresent());
     if (!isJudgedByTests()) {
       requireRunning(loan);
     }

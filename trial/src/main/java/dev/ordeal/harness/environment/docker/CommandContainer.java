@@ -5,6 +5,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -13,9 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.slf4j.LoggerFactory;
 
 /** A container in which test commands can run. It needs no shell or other tools. */
 record CommandContainer(
@@ -62,9 +66,8 @@ record CommandContainer(
   @Override
   public boolean listens(int port) {
     // From inside, since the host may have no route to containers.
-    return new Loan(client, service, id, Map.of(), false)
-        .inNetworkIfRunning(helpers, "ss", "-Hltn", "sport = :" + port).stream()
-            .anyMatch(line -> !line.matches(".*( 127\\.|:127\\.|\\[::1]).*"));
+    return loan().inNetworkIfRunning(helpers, "ss", "-Hltn", "sport = :" + port).stream()
+        .anyMatch(line -> !line.matches(".*( 127\\.|:127\\.|\\[::1]).*"));
   }
 
   @Override
@@ -96,7 +99,7 @@ record CommandContainer(
     List<String> known =
         crashes.isEmpty() && life != Containers.Life.RUNNING && state.getExitCodeLong() != 0
             ? List.of(
-                "exit code " + state.getExitCodeLong() + ": " + new NodeLogs(client).lastLines(id))
+                "exit code " + state.getExitCodeLong() + ": " + new NodeLogs(client).cause(id))
             : crashes;
     long upNanos =
         life == Containers.Life.RUNNING
@@ -104,6 +107,46 @@ record CommandContainer(
             : 0;
     return new Containers.Status(
         service, life, Math.max(0, upNanos), state.getExitCodeLong().intValue(), known);
+  }
+
+  private Loan loan() {
+    return new Loan(client, service, id, Map.of(), false);
+  }
+
+  List<String> addresses() {
+    return List.copyOf(Loan.addresses(loan().inspect()).values());
+  }
+
+  /** Returns nothing for a container without addresses, which may be in this machine's network. */
+  Optional<Containers.Traffic> traffic(List<String> counted) {
+    if (addresses().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Containers.Socket> sockets = new ArrayList<>();
+    Map<String, Long> attempts = new TreeMap<>();
+    try {
+      for (String line :
+          loan()
+              .inNetwork(
+                  helpers,
+                  Stream.concat(Stream.of(NodeNetwork.PROGRAM, "traffic"), counted.stream())
+                      .toArray(String[]::new))) {
+        String[] words = line.split(" ", -1);
+        if (words[0].equals("socket")) {
+          sockets.add(
+              new Containers.Socket(
+                  new HostPort(words[1], Integer.parseInt(words[2])),
+                  new HostPort(words[3], Integer.parseInt(words[4]))));
+        } else if (words[0].equals("tried")) {
+          attempts.put(words[1], Long.valueOf(words[2]));
+        }
+      }
+    } catch (RuntimeException e) {
+      LoggerFactory.getLogger(CommandContainer.class)
+          .warn("cannot see the network of {}: {}", service, EngineError.of(e));
+      return Optional.empty();
+    }
+    return Optional.of(new Containers.Traffic(service, addresses(), sockets, attempts));
   }
 
   void stop() {

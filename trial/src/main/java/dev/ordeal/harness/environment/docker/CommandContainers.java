@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.local.HostProcess;
@@ -9,6 +10,7 @@ import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.PortMapping;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.IdleProgram;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.simulator.Architecture;
 import java.io.IOException;
@@ -19,6 +21,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import org.testcontainers.containers.ContainerState;
 
@@ -27,13 +32,17 @@ final class CommandContainers implements AutoCloseable {
   private final OwnProject project;
   private final HelperContainers helpers;
   private final SdkFolders folders;
+  private final Object replacing = new Object();
   private final Optional<TestSuite> suite;
+  private final Map<String, String> nextImages;
+  private Optional<ContainerReplacer> replacer = Optional.empty();
   private Optional<HostCommands> host = Optional.empty();
   private final ExecutorService workers = DockerEnvironment.workers();
 
-  CommandContainers(OwnProject project, HelperContainers helpers, Optional<TestSuite> suite)
+  CommandContainers(OwnProject project, HelperContainers helpers, Optional<ServicesTarget> stack)
       throws EnvironmentException {
-    this.suite = suite;
+    this.suite = stack.flatMap(ServicesTarget::suite);
+    this.nextImages = stack.map(ServicesTarget::nextImages).orElse(Map.of());
     this.project = project;
     this.helpers = helpers;
     try {
@@ -52,7 +61,10 @@ final class CommandContainers implements AutoCloseable {
    * Lets every service write its SDK output to this machine, and keeps ordinary tests from starting
    * by themselves.
    */
-  void prepare(ComposeConfig config) throws EnvironmentException {
+  void prepare(ComposeFile file, ComposeConfig config, EngineEndpoint engine)
+      throws EnvironmentException {
+    replacer =
+        Optional.of(new ContainerReplacer(file, config, project, engine, helpers, nextImages));
 
     for (Map.Entry<String, ObjectNode> each : config.services().entrySet()) {
       ObjectNode service = each.getValue();
@@ -71,6 +83,32 @@ final class CommandContainers implements AutoCloseable {
       }
       Containers.sdkVariables(Containers.SDK_FOLDER)
           .forEach(service.withObjectProperty("environment")::put);
+    }
+  }
+
+  /** Returns how a trial addresses a container. Unlike its id, its name outlasts a replacement. */
+  static String nameOf(InspectContainerResponse container) {
+    return container.getName().substring(1);
+  }
+
+  CompletionStage<List<String>> replace(String container) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            synchronized (replacing) {
+              return replacer.orElseThrow().replace(container);
+            }
+          } catch (EnvironmentException e) {
+            throw new CompletionException(e);
+          }
+        },
+        workers);
+  }
+
+  /** Waits for a replacement, so that no container is created while the project is removed. */
+  void stopReplacing() {
+    synchronized (replacing) {
+      replacer = Optional.empty();
     }
   }
 
@@ -134,10 +172,10 @@ final class CommandContainers implements AutoCloseable {
             info ->
                 new CommandContainer(
                     project.client(),
-                    info.getId(),
+                    nameOf(info),
                     info.getConfig().getLabels().get(ComposeProject.SERVICE),
                     nodes.stream()
-                        .filter(loan -> loan.container().equals(info.getId()))
+                        .filter(loan -> loan.container().equals(nameOf(info)))
                         .map(Loan::node)
                         .findFirst(),
                     folders,

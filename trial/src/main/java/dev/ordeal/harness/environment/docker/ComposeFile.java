@@ -299,6 +299,23 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
     }
   }
 
+  /** Creates the missing containers of a service, without starting them. */
+  void createMissing(EngineEndpoint engine, String project, ComposeConfig config, String service)
+      throws EnvironmentException {
+    Ran ran =
+        run(
+            folder(),
+            readingInput(project),
+            List.of("up", "--no-start", "--no-deps", "--no-recreate", "--no-build", service),
+            engine.variables(),
+            config.root().toString(),
+            line -> {});
+    if (ran.code != 0) {
+      throw new EnvironmentException(
+          "Compose cannot replace service %s: %s".formatted(service, ran.complaint()));
+    }
+  }
+
   void pull(EngineEndpoint engine, String project, ComposeConfig config, String service)
       throws EnvironmentException {
     Ran ran =

@@ -154,6 +154,7 @@ final class ComposeServices {
           "the trial has %d nodes, but the services have %d containers: leave out --nodes, or choose with --services"
               .formatted(plan.nodes().size(), count()));
     }
+    Optional<ServicesTarget> stack = TargetAbilities.of(target).find(ServicesTarget.class);
     boolean runsCommands = !Judge.of(target).hasClients();
     String hint = services.isEmpty() || runsCommands ? WHICH : "";
     if (file.isEmpty()) {
@@ -168,15 +169,11 @@ final class ComposeServices {
       HelperContainers helpers =
           new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
       if (runsCommands) {
-        commands = Optional.of(new CommandContainers(own, helpers, TestSuite.of(target)));
+        commands = Optional.of(new CommandContainers(own, helpers, stack));
       }
       List<String> notes =
           start(file.get(), engine.endpoint().orElseThrow(), own, helpers, commands, progress);
-      for (String job :
-          TargetAbilities.of(target)
-              .find(ServicesTarget.class)
-              .map(ServicesTarget::jobs)
-              .orElse(List.of())) {
+      for (String job : stack.map(ServicesTarget::jobs).orElse(List.of())) {
         own.awaitEnd(job, target.startLimit(), progress);
         if (commands.isPresent() && !optional.contains(job) && own.hasFailed(job)) {
           throw new EnvironmentException("the job " + job + " has failed");
@@ -262,7 +259,7 @@ final class ComposeServices {
                 .filter(name -> !tests.runsIn(name) && !services.contains(name))
                 .forEach(config.root().withObjectProperty("services")::remove));
     if (commands.isPresent()) {
-      commands.get().prepare(config);
+      commands.get().prepare(compose, config, engine);
     }
     compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
     return Stream.concat(compose.notes().stream(), copies.note().stream()).toList();

@@ -63,7 +63,13 @@ final class ExitWatcher implements AutoCloseable {
             new ResultCallback.Adapter<>() {
               @Override
               public void onNext(Event event) {
-                String id = event.getActor().getId();
+                String id =
+                    crashes.containsKey(event.getActor().getId())
+                        ? event.getActor().getId()
+                        : event.getActor().getAttributes().get("name");
+                if (!crashes.containsKey(id)) {
+                  return; // The engine's filter also matches longer names.
+                }
                 switch (event.getAction()) {
                   case "start" -> node(id).map(NodeContainer::node).ifPresent(started);
                   case "oom" -> outOfMemory.add(id);
@@ -92,13 +98,14 @@ final class ExitWatcher implements AutoCloseable {
     if (process.isPresent() && process.get().exitWasExpected()) {
       return;
     }
-    String how =
-        "exit code " + code + memory + ": " + new NodeLogs(engine.client()).lastLine(container);
+    String how = "exit code " + code + memory + ": ";
+    NodeLogs logs = new NodeLogs(engine.client());
     if (!"0".equals(code)) {
-      crashes.get(container).add(how);
+      crashes.get(container).add(how + logs.cause(container));
     }
     if (process.isPresent()) {
-      String exit = process.get().node() + " exited by itself with " + how;
+      String exit =
+          process.get().node() + " exited by itself with " + how + logs.lastLine(container);
       log.warn(exit);
       exits.add(new Exit(process.get().node(), exit));
     }

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Mount;
+import com.github.dockerjava.api.model.VolumesFrom;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
 import java.util.List;
@@ -75,16 +76,30 @@ final class HelperContainers {
         List.of("sleep", "infinity"));
   }
 
+  /** Creates a container that never runs, and only keeps the volumes of another; returns its id. */
+  String holdingVolumesOf(String container) throws EnvironmentException {
+    return create(
+        HostConfig.newHostConfig()
+            .withNetworkMode("none")
+            .withVolumesFrom(new VolumesFrom(container)),
+        "any",
+        List.of("true"));
+  }
+
+  private String create(HostConfig config, String node, List<String> command)
+      throws EnvironmentException {
+    return client
+        .createContainerCmd(image())
+        .withLabels(labels.of(node, Labels.NETWORK))
+        .withEntrypoint(command)
+        .withHostConfig(config)
+        .exec()
+        .getId();
+  }
+
   private String start(HostConfig config, String node, List<String> command) {
     try {
-      String helper =
-          client
-              .createContainerCmd(image())
-              .withLabels(labels.of(node, Labels.NETWORK))
-              .withEntrypoint(command)
-              .withHostConfig(config)
-              .exec()
-              .getId();
+      String helper = create(config, node, command);
       try {
         client.startContainerCmd(helper).exec();
       } catch (RuntimeException e) {

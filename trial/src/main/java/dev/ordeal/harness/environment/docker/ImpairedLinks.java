@@ -73,7 +73,9 @@ final class ImpairedLinks implements RealLinks.Impairments {
   }
 
   private boolean isProbed(String sender, String receiver, Impairment asked) {
-    return asked.concerns(sender, receiver) && rules.reaches(sender, receiver);
+    return asked.concerns(sender, receiver)
+        && probes.areLinked(sender, receiver)
+        && rules.reaches(sender, receiver);
   }
 
   /** The probes of one link; none were sent if one of its ends did not answer. */

@@ -12,7 +12,6 @@ import dev.ordeal.harness.target.ProgramScript;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,9 +29,6 @@ import java.util.function.Predicate;
  */
 final class NodeContainer implements RealNode {
   static final Duration END_LIMIT = Duration.ofSeconds(10);
-
-  /** The nemesis gives up on an action after a minute. */
-  private static final Duration LONGEST_GRACE = Duration.ofSeconds(50);
 
   private static final Duration START_LIMIT = Duration.ofSeconds(20);
   private static final Duration RESUME_LIMIT = Duration.ofSeconds(3);
@@ -110,7 +106,7 @@ final class NodeContainer implements RealNode {
   }
 
   void setStopGrace(Duration wanted) {
-    grace = Collections.min(List.of(wanted, LONGEST_GRACE));
+    grace = wanted;
   }
 
   /** Returns where its logs are read. */

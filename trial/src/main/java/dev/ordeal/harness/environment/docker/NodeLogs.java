@@ -4,11 +4,12 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Frame;
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.environment.NodeFiles;
 import dev.ordeal.harness.environment.real.LastLine;
-import dev.ordeal.report.secret.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,10 +18,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -52,7 +53,7 @@ final class NodeLogs {
   String tail(String container, int lines) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();
     try {
-      read(container, lines, tail);
+      read(container, lines, false, tail);
     } catch (RuntimeException | IOException e) {
       return "(cannot read its output: " + EngineError.of(e) + ")";
     }
@@ -73,8 +74,9 @@ final class NodeLogs {
     }
     Files.createDirectories(directory);
     Path output = directory.resolve(Deployment.NODE_LOG);
-    try (OutputStream out = Files.newOutputStream(output)) {
-      read(container, Integer.MAX_VALUE, out);
+    try (OutputStream out =
+        Files.newOutputStream(output, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+      read(container, Integer.MAX_VALUE, true, out);
     } catch (RuntimeException e) { // Includes an engine that is gone.
       if (Files.size(output) == 0) {
         Files.delete(output); // An empty file would mean that the node wrote nothing.
@@ -121,7 +123,8 @@ final class NodeLogs {
     }
   }
 
-  private void read(String container, int lines, OutputStream out) throws IOException {
+  private void read(String container, int lines, boolean isTimed, OutputStream out)
+      throws IOException {
     ResultCallback.Adapter<Frame> frames =
         new ResultCallback.Adapter<>() {
           @Override
@@ -135,10 +138,14 @@ final class NodeLogs {
         };
     try (frames) {
       var command =
-          client.logContainerCmd(container).withStdOut(true).withStdErr(true).withTimestamps(true);
+          client
+              .logContainerCmd(container)
+              .withStdOut(true)
+              .withStdErr(true)
+              .withTimestamps(isTimed);
       command.withSince((int) since.getEpochSecond());
       if (lines != Integer.MAX_VALUE) {
-        command.withTail(lines).withTimestamps(false);
+        command.withTail(lines);
       }
       if (!command.exec(frames).awaitCompletion(LIMIT_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException("reading the log of %s took too long".formatted(container));
@@ -149,12 +156,19 @@ final class NodeLogs {
     }
   }
 
-  /** Returns the last few lines in one, without secrets. */
-  String lastLines(String container) {
-    return Secrets.masked(tail(container, 5))
-        .lines()
-        .filter(line -> !line.isBlank())
-        .map(line -> "%.200s".formatted(line.strip()))
-        .collect(Collectors.joining(" | "));
+  /** Returns the line that most likely says why the container has ended. */
+  String cause(String container) {
+    return ErrorLines.cause(tail(container, TRACE_LINES)).orElse("(no output)");
+  }
+
+  /** Returns the end of the container's output, each line after its time. */
+  String timedTail(String container) {
+    ByteArrayOutputStream tail = new ByteArrayOutputStream();
+    try {
+      read(container, Containers.LOG_LINES, true, tail);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return tail.toString(StandardCharsets.UTF_8);
   }
 }

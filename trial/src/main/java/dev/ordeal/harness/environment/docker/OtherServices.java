@@ -69,6 +69,7 @@ public final class OtherServices {
 
   private static List<Container> running(List<Loan> loans) {
     DockerClient client = loans.get(0).client();
+    List<String> nodes = loans.stream().map(loan -> loan.inspect().getId()).toList();
     return loans.stream()
         .flatMap(
             loan ->
@@ -83,7 +84,7 @@ public final class OtherServices {
                         List.of(ComposeProject.PROJECT + "=" + project, ComposeProject.SERVICE))
                     .exec()
                     .stream())
-        .filter(each -> loans.stream().noneMatch(loan -> loan.container().equals(each.getId())))
+        .filter(each -> !nodes.contains(each.getId()))
         .sorted(Comparator.comparing(DockerCleanup::name))
         .toList();
   }

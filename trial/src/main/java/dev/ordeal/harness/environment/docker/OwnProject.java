@@ -178,7 +178,7 @@ record OwnProject(DockerClient client, String name) implements Leftover {
                       state.getExitCodeLong() == 0
                           ? "is unhealthy"
                           : "exited with code " + state.getExitCodeLong(),
-                      new NodeLogs(client).lastLines(each.getId())));
+                      new NodeLogs(client).cause(each.getId())));
         }
       }
     } catch (RuntimeException e) {

@@ -8,12 +8,14 @@ import dev.ordeal.harness.environment.compose.ServiceRoles;
 import dev.ordeal.harness.environment.compose.ServiceState;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.report.search.Connection;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +68,9 @@ final class ComposeUp {
         Optional.ofNullable(replicas.get(host.name()))
             .map(target.simulation().networks()::address)
             .orElse(target.simulation().networks().gateway());
+    if (isJudgedByRecovery()) {
+      host.network().setBackOff(true); // It is part of the time to recovery.
+    }
     usedAddresses.add(address.bits());
     host.network().setAddress(address.inet(), address.prefixBits());
   }
@@ -76,7 +81,7 @@ final class ComposeUp {
     while (!usedAddresses.add(address.bits())) {
       address = new ComposeNetworks.Address(address.bits() + 1, address.prefixBits());
     }
-    host.network().setAddress(address.inet(), address.prefixBits());
+    host.network().moveTo(address.inet());
     return address.inet().getHostAddress();
   }
 
@@ -104,6 +109,30 @@ final class ComposeUp {
     return replicas.keySet().stream()
         .map(host -> machines.apply(host).status(serviceOn(host)))
         .toList();
+  }
+
+  List<Containers.Traffic> traffic() {
+    return replicas.keySet().stream()
+        .map(machines)
+        .filter(JvmMachine::runs)
+        .map(each -> each.host().network())
+        .map(
+            network ->
+                new Containers.Traffic(
+                    serviceOn(network.name()),
+                    List.of(network.address().getHostAddress()),
+                    network.openConnections().stream()
+                        .map(
+                            open ->
+                                new Containers.Socket(
+                                    hostPort(open.local()), hostPort(open.remote())))
+                        .toList(),
+                    network.attempts()))
+        .toList();
+  }
+
+  private static HostPort hostPort(InetSocketAddress address) {
+    return new HostPort(address.getAddress().getHostAddress(), address.getPort());
   }
 
   List<Connection> connections() {
@@ -145,7 +174,8 @@ final class ComposeUp {
   /** Starts each container whose dependencies allow it, now and later. */
   void start() {
     List<String> ready = unstarted().filter(host -> awaitedBy(host).isEmpty()).toList();
-    ready.forEach(host -> machines.apply(host).startAsService());
+    ready.forEach(
+        host -> machines.apply(host).startAsService(replicas.get(host).service().stopGrace()));
     if (failure.isEmpty() && unstarted().findAny().isPresent()) {
       loop.after(POLL_NANOS, this::start);
     }
@@ -155,7 +185,7 @@ final class ComposeUp {
     return replicas.keySet().stream().filter(host -> machines.apply(host).starts() == 0);
   }
 
-  private List<JvmMachine> containers(String service) {
+  List<JvmMachine> containers(String service) {
     return replicas.keySet().stream()
         .filter(host -> replicas.get(host).service().name().equals(service))
         .map(machines)

@@ -16,6 +16,7 @@ import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.linux.ThreadStall;
 import dev.ordeal.simulator.net.HostNetwork;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,9 +58,6 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
           Capability.HEAL_CORE);
 
   private static final long SECOND = 1_000_000_000L;
-
-  /** As long as Kubernetes waits. */
-  private static final long GRACE_SECONDS = 30;
 
   private static final long START_SECONDS = 15;
 
@@ -219,6 +217,11 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
   /** Only simulation tests and actions have this fault. */
   @Override
   public CompletionStage<Evidence> shutDown(Set<String> nodes) {
+    Duration grace =
+        nodes.stream()
+            .map(node -> machines.get(node).stopGrace())
+            .max(Duration::compareTo)
+            .orElse(Duration.ZERO);
     Map<String, Integer> asked = new LinkedHashMap<>();
     nodes.forEach(node -> asked.put(node, machines.get(node).starts()));
     Predicate<JvmMachine> lingers = each -> each.lives() && each.starts() == asked.get(each.name());
@@ -227,7 +230,7 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
     observer()
         .await(
             () -> observer().chosen(nodes).stream().noneMatch(lingers),
-            GRACE_SECONDS * SECOND,
+            grace.toNanos(),
             () ->
                 seen.complete(
                     observer()
@@ -238,7 +241,7 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
                                     Evidence.Status.INSTALLED,
                                     lingers.test(each)
                                         ? "killed %s s after SIGTERM; %s"
-                                            .formatted(GRACE_SECONDS, each.kill("it is killed"))
+                                            .formatted(grace.toSeconds(), each.kill("it is killed"))
                                         : "no process runs after SIGTERM"))));
     return seen;
   }

@@ -19,6 +19,7 @@ import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.compose.ServiceState;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.Volumes;
+import dev.ordeal.harness.environment.local.link.Traffic;
 import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.installed.SharedFiles;
@@ -26,9 +27,12 @@ import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.report.search.Connection;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.ProgramClasses;
@@ -573,6 +577,34 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public void killForGood(String service) {
     compose.orElseThrow().kill(service);
+  }
+
+  @Override
+  public CompletionStage<Evidence> silentKill(String node) {
+    vanish(node);
+    return CompletableFuture.completedFuture(
+        Evidence.same(
+            List.of(node), Evidence.Status.INSTALLED, "its machine is gone, and its files stay"));
+  }
+
+  @Override
+  public CompletionStage<List<String>> recreate(String node) {
+    if (compose.orElseThrow().target().upgradeTo().isPresent()) {
+      cluster.act(new OperatorAction(OperatorAction.Verb.UPGRADE, ActionFault.UPGRADE, node));
+    }
+    return CompletableFuture.completedFuture(simulation.outside(machine(node)::discardContainer));
+  }
+
+  @Override
+  public List<LogEntry> log(String service) {
+    return compose.orElseThrow().containers(service).stream()
+        .flatMap(each -> each.printed().stream())
+        .toList();
+  }
+
+  @Override
+  public List<Traffic> traffic(List<String> formerAddresses) {
+    return compose.orElseThrow().traffic();
   }
 
   @Override

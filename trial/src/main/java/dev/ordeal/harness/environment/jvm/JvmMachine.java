@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** A simulated host that runs one node of a target, as its launch command says. */
 final class JvmMachine implements Machine {
@@ -54,6 +56,10 @@ final class JvmMachine implements Machine {
 
   private final NavigableMap<Long, String> crashes = new TreeMap<>();
   private final NodeDamage damage = new NodeDamage();
+
+  /** Outside of Compose, as long as Kubernetes waits. */
+  private Duration stopGrace = Duration.ofSeconds(30);
+
   private boolean keptDown;
   private boolean isService;
   private long diskErrorsAtStart;
@@ -143,7 +149,8 @@ final class JvmMachine implements Machine {
   }
 
   /** Starts a service of a Compose file, which has no supervisor besides its restart policy. */
-  void startAsService() {
+  void startAsService(Duration grace) {
+    stopGrace = grace;
     isService = true;
     start();
   }
@@ -359,6 +366,25 @@ final class JvmMachine implements Machine {
     }
   }
 
+  /** Lets the next start create a new container, and returns the files that go with the old one. */
+  List<String> discardContainer() {
+    needsNewContainer = true;
+    host.disk().commit();
+    Path root = directory.resolve(ContainerFiles.ROOT_FOLDER);
+    try (Stream<Path> files =
+        Files.find(
+            root, Integer.MAX_VALUE, (path, file) -> file.isRegularFile() && file.size() > 0)) {
+      return files.map(file -> "/" + root.relativize(file)).sorted().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot list the files of " + name(), e);
+    }
+  }
+
+  List<Containers.LogEntry> printed() {
+    new LinuxHost(host).saveLog();
+    return TimedLog.read(log());
+  }
+
   private void noteLife(String what) {
     lives.append(
         String.format(
@@ -441,6 +467,10 @@ final class JvmMachine implements Machine {
   void vanish() {
     endedBy("its machine vanishes");
     host.vanish();
+  }
+
+  Duration stopGrace() {
+    return stopGrace;
   }
 
   void terminate() {

@@ -17,6 +17,9 @@
 #   forward ADDRESS          sends TCP connections to other addresses of this node to ADDRESS
 #   reset                    resets the TCP connections to other hosts, and prints a line for each
 #   dns drop|pass|count      drops the queries to Docker's name server, ends that, or prints their number
+#   silence                  drops all packets that leave, until the container ends
+#   traffic ADDRESS...       prints "socket ADDRESS PORT ADDRESS PORT" for each TCP connection, and "tried
+#                            ADDRESS COUNT" for the requests to connect since ADDRESS was first named
 #   await ADDRESS PORT SECONDS         exits with 0 as soon as a connection is accepted
 #
 # Delays are made here, in a packet queue of our own (nfnetlink_queue), and not with `tc netem`. The
@@ -415,6 +418,23 @@ sub dns {
     die "this kernel has no packet rules in containers\n" if $verb eq 'drop';
 }
 
+sub silence {
+    run_quietly("$_ -w 5 -I OUTPUT ! -o lo -j DROP") and return for qw(iptables-nft iptables-legacy);
+    die "this kernel has no packet rules in containers\n";
+}
+
+sub traffic {
+    my $end = qr/(\d+\.\d+\.\d+\.\d+)\]?(?:%\w+)?:(\d+)/;
+    print map { /$end\s+(?:\[::ffff:)?$end/ ? "socket $1 $2 $3 $4\n" : () } `ss -Htn state established`;
+    for my $tool (qw(iptables-nft iptables-legacy)) {
+        my @rules = map { "OUTPUT -p tcp --syn -d $_" } @_;
+        next if grep { !run_quietly("$tool -w 5 -C $_") && !run_quietly("$tool -w 5 -A $_") } @rules;
+        print map { /^\s*(\d+).* (\S+)\s+tcp flags/ ? "tried $2 $1\n" : () } `$tool -w 5 -nvxL OUTPUT`;
+        return;
+    }
+    die "this kernel has no packet rules in containers\n";
+}
+
 sub await {
     my ($address, $port, $seconds) = @_;
     my $deadline = time + $seconds;
@@ -430,5 +450,6 @@ $SIG{PIPE} = 'IGNORE';    # the other side may be gone
 my ($verb, @rest) = @ARGV;
 my %verbs = (
     hold => \&hold, rules => \&rules, send => \&send_probes, heard => \&heard, await => \&await,
-    forward => \&forward, release => \&release, reset => \&reset_connections, dns => \&dns);
-($verbs{$verb // ''} || die "usage: ordeal-network hold|rules|send|heard|forward|await|release|reset|dns ...\n")->(@rest);
+    forward => \&forward, release => \&release, reset => \&reset_connections, dns => \&dns,
+    silence => \&silence, traffic => \&traffic);
+($verbs{$verb // ''} || die "usage: ordeal-network hold|rules|send|heard|forward|await|release|reset|dns|silence|traffic ...\n")->(@rest);

@@ -1,0 +1,112 @@
+package dev.ordeal.harness.cli;
+
+import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.report.search.RecoveryTable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Lays out a recovery table and the failures of a stack for a terminal or a log. */
+final class RecoveryText {
+  private static final int WIDTH = 100;
+  private static final int GAP = 2;
+
+  /** The report has all. */
+  private static final int LINES_PER_LABEL = 3;
+
+  private RecoveryText() {}
+
+  /** Returns the columns that were tried. Those that do not fit begin another table below. */
+  static List<String> table(RecoveryTable table, Terminal terminal) {
+    int most = terminal.columns() > 0 ? Math.min(WIDTH, terminal.columns()) : WIDTH;
+    List<List<String>> rows = table.rows();
+    List<Integer> widths =
+        IntStream.range(0, rows.get(0).size())
+            .mapToObj(
+                column ->
+                    GAP
+                        + rows.stream()
+                            .mapToInt(row -> row.get(column).length())
+                            .max()
+                            .orElseThrow())
+            .toList();
+    List<String> lines = new ArrayList<>();
+    for (int from = 1; from < widths.size(); ) {
+      int to = from + 1;
+      for (int width = widths.get(0) + widths.get(from);
+          to < widths.size() && width + widths.get(to) - GAP <= most;
+          to++) {
+        width += widths.get(to);
+      }
+      lines.add("");
+      for (int row = 0; row < rows.size(); row++) {
+        List<String> texts = rows.get(row);
+        StringBuilder line = new StringBuilder(padded(texts.get(0), widths.get(0)));
+        for (int column = from; column < to; column++) {
+          String text = texts.get(column);
+          Optional<RecoveryCell> cell =
+              row == 0 ? Optional.empty() : table.cell(texts.get(0), rows.get(0).get(column));
+          line.append(cell.map(each -> coloured(each, terminal)).orElse(text))
+              .append(" ".repeat(widths.get(column) - text.length()));
+        }
+        lines.add(line.toString().stripTrailing());
+      }
+      from = to;
+    }
+    return lines;
+  }
+
+  private static String padded(String text, int width) {
+    return text + " ".repeat(width - text.length());
+  }
+
+  private static String coloured(RecoveryCell cell, Terminal terminal) {
+    return switch (cell.state()) {
+      case RECOVERED, VALID -> terminal.green(cell.text());
+      case NOT_TRIED, NO_EFFECT -> cell.text();
+      default ->
+          cell.state().isFailure() ? terminal.red(cell.text()) : terminal.yellow(cell.text());
+    };
+  }
+
+  /**
+   * Returns a failure with its evidence, and then these paths and commands, which are not wrapped.
+   */
+  static List<String> failure(Diagnosis diagnosis, List<Diagnosis.Line> paths, Terminal terminal) {
+    int indent =
+        GAP
+            + Stream.concat(diagnosis.lines().stream(), paths.stream())
+                .mapToInt(line -> GAP + line.label().length())
+                .max()
+                .orElse(0);
+    List<String> lines =
+        new ArrayList<>(List.of("", terminal.red("FAILED") + "  " + diagnosis.title()));
+    diagnosis.lines().stream()
+        .collect(
+            Collectors.groupingBy(Diagnosis.Line::label, LinkedHashMap::new, Collectors.toList()))
+        .forEach(
+            (label, same) ->
+                same.stream()
+                    .skip(Math.max(0, same.size() - LINES_PER_LABEL))
+                    .forEach(
+                        line ->
+                            lines.add(
+                                padded("  " + label, indent)
+                                    + wrapped(line.text(), indent, terminal))));
+    paths.forEach(line -> lines.add(padded("  " + line.label(), indent) + line.text()));
+    return lines;
+  }
+
+  private static String wrapped(String text, int indent, Terminal terminal) {
+    int width = terminal.columns() - indent;
+    return width < indent
+        ? text
+        : text.replaceAll("(.{1," + width + "}|\\S+)(?: |$)", "$1\n" + " ".repeat(indent))
+            .stripTrailing();
+  }
+}

@@ -1,0 +1,51 @@
+package dev.ordeal.report.page;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.ordeal.history.text.Json;
+import dev.ordeal.report.RunConfiguration;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.search.Diagnosis;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the history of a stack with ordinary tests says about its end.
+ *
+ * @param output all of the failed run of the tests; may be empty
+ */
+record StackFailure(Optional<Diagnosis> diagnosis, String output) {
+  static StackFailure of(ReportData report) {
+    List<JsonNode> results = new ArrayList<>(List.of(MissingNode.getInstance()));
+    if (report.run() != null && RunConfiguration.isOfStack(report.trial())) {
+      ReportData.readAgain(
+          report.run().history(),
+          event -> {
+            if (event.operation().f().equals("recover")) {
+              results.set(0, Json.JSON.valueToTree(event.operation().value()));
+            }
+          });
+    }
+    JsonNode details = results.get(0).path("details");
+    return new StackFailure(
+        details
+            .path("diagnoses")
+            .valueStream()
+            .findFirst()
+            .map(each -> Json.JSON.convertValue(each, Diagnosis.class)),
+        details.path("output").asText(""));
+  }
+
+  /** Puts the page of the manual beside the report, whose link must work without a network. */
+  static void writeFixes(RunDirectory run) throws IOException {
+    try (InputStream page = StackFailure.class.getResourceAsStream(Diagnosis.FIXES)) {
+      run.write(
+          run.path().resolve(Diagnosis.FIXES),
+          new String(page.readAllBytes(), StandardCharsets.UTF_8));
+    }
+  }
+}

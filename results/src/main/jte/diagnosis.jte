@@ -1,0 +1,9 @@
+@import dev.ordeal.report.search.Diagnosis
+@param Diagnosis diagnosis
+@param String run
+<dl class="diagnosis">
+  @for(var line : diagnosis.lines())
+  <dt>${line.label()}</dt><dd>${line.text()}</dd>
+  @endfor
+  <dt>usual fixes</dt><dd><a href="${run}/${diagnosis.symptom().link()}">${diagnosis.symptom().heading()}</a></dd>
+</dl>

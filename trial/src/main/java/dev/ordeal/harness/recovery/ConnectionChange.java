@@ -1,0 +1,114 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.Containers.Socket;
+import dev.ordeal.harness.environment.Containers.Traffic;
+import dev.ordeal.report.search.Diagnosis.Symptom;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What became of a stack's connections, from three looks at its network.
+ *
+ * @param before the look before the fault
+ * @param earlier the look that precedes the last by {@code nanos}
+ */
+public record ConnectionChange(
+    List<Traffic> before, List<Traffic> earlier, List<Traffic> last, long nanos) {
+  /** What one service does about another. */
+  record Finding(Symptom symptom, String words) {}
+
+  private static Stream<Traffic> of(List<Traffic> look, String service) {
+    return look.stream().filter(each -> each.service().equals(service));
+  }
+
+  private static List<String> addresses(List<Traffic> look, String service) {
+    return of(look, service).flatMap(each -> each.addresses().stream()).toList();
+  }
+
+  private static List<Socket> sockets(List<Traffic> look, String service, List<String> to) {
+    return of(look, service)
+        .flatMap(each -> each.sockets().stream())
+        .filter(each -> to.contains(each.remote().host()))
+        .toList();
+  }
+
+  private static long attempts(List<Traffic> look, String service, List<String> to) {
+    return of(look, service)
+        .flatMap(each -> to.stream().map(address -> each.attempts().getOrDefault(address, 0L)))
+        .reduce(0L, Long::sum);
+  }
+
+  private long recentAttempts(String service, List<String> to) {
+    return attempts(last, service, to) - attempts(earlier, service, to);
+  }
+
+  /**
+   * Returns nothing unless both services were seen each time, and have anything to do with each
+   * other.
+   */
+  Optional<Finding> between(String client, String server) {
+    if (Stream.of(before, earlier, last)
+        .anyMatch(look -> addresses(look, client).isEmpty() || addresses(look, server).isEmpty())) {
+      return Optional.empty();
+    }
+    List<String> present = addresses(last, server);
+    List<String> left =
+        addresses(before, server).stream()
+            .filter(old -> last.stream().noneMatch(each -> each.addresses().contains(old)))
+            .toList();
+    List<Socket> had = sockets(before, client, addresses(before, server));
+    List<Socket> has =
+        sockets(last, client, Stream.concat(present.stream(), left.stream()).toList());
+    List<Socket> answered = sockets(last, server, addresses(last, client));
+    long dead =
+        has.stream()
+            .filter(
+                each ->
+                    sockets(earlier, client, List.of(each.remote().host())).contains(each)
+                        && !answered.contains(new Socket(each.remote(), each.local())))
+            .count();
+    String lately = "in the last %s s".formatted(nanos / Watch.SECOND);
+    if (recentAttempts(client, left) > 0) {
+      return found(
+          Symptom.TRIES_THE_OLD_ADDRESS,
+          "%s still tries to connect to %s, but %s is now at %s"
+              .formatted(client, String.join(", ", left), server, String.join(", ", present)));
+    }
+    if (dead > 0) {
+      return found(
+          Symptom.WAITS_ON_A_DEAD_CONNECTION,
+          "%s keeps %s open that %s no longer has"
+              .formatted(client, Phrases.count(dead, "connection"), server));
+    }
+    if (!had.containsAll(has)) {
+      return found(
+          Symptom.RECONNECTS_BUT_STAYS_BROKEN,
+          "%s has reconnected to %s: it had %s, and has %s now"
+              .formatted(client, server, Phrases.count(had.size(), "connection"), has.size()));
+    }
+    if (recentAttempts(client, present) > 0) {
+      return found(
+          Symptom.RECONNECTS_BUT_STAYS_BROKEN,
+          "%s has tried to connect to %s %s; it had %s open, and has %s now"
+              .formatted(
+                  client, server, lately, Phrases.count(had.size(), "connection"), has.size()));
+    }
+    return has.size() == had.size()
+        ? Optional.empty()
+        : found(
+            Symptom.NEVER_TRIES_AGAIN,
+            "%s had %s to %s, has %s now, and has not tried to connect %s"
+                .formatted(
+                    client,
+                    Phrases.count(had.size(), "connection"),
+                    server,
+                    has.isEmpty() ? "none" : has.size(),
+                    lately));
+  }
+
+  private static Optional<Finding> found(Symptom symptom, String words) {
+    return Optional.of(new Finding(symptom, words));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.ordeal.harness.recovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The folders on no volume that went with the old container of a node. */
+public record DiscardedFiles(String node, List<String> folders) {
+  private static final int MOST = 4;
+
+  /** What the engine writes, and what nobody expects to last. */
+  private static final Pattern PASSING =
+      Pattern.compile(
+          "^/(var/)?(run|log|cache|dev|etc)(/|$)|^/tmp$|^/\\.|/(__pycache__|\\.cache|hsperfdata_\\w+|docker-init)(/|$)|\\.(pid|log|lock)$");
+
+  public static Optional<DiscardedFiles> of(String node, List<String> files) {
+    List<String> folders = new ArrayList<>();
+    files.stream()
+        .filter(PASSING.asPredicate().negate())
+        .map(file -> file.replaceFirst("(?<=.)/[^/]*$", ""))
+        .distinct()
+        .sorted()
+        .forEach(
+            folder -> {
+              if (folders.size() < MOST
+                  && folders.stream().noneMatch(above -> folder.startsWith(above + "/"))) {
+                folders.add(folder);
+              }
+            });
+    return folders.isEmpty() ? Optional.empty() : Optional.of(new DiscardedFiles(node, folders));
+  }
+
+  public String words() {
+    return "the new container of %s lacks what the old one wrote to %s, which %s on no volume"
+        .formatted(node, String.join(", ", folders), folders.size() == 1 ? "is" : "are");
+  }
+}

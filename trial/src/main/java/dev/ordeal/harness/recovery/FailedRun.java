@@ -1,0 +1,147 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.ErrorLines;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.Diagnosis.Line;
+import dev.ordeal.report.search.Diagnosis.Symptom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Turns what a failed run has shown into its {@link Diagnosis}.
+ *
+ * @param steps those since the stack was last sound
+ * @param faultNanos when the first of their faults began
+ * @param logs by service
+ */
+public record FailedRun(
+    Target target,
+    List<WalkStep> steps,
+    long faultNanos,
+    Map<String, List<Containers.LogEntry>> logs,
+    List<DiscardedFiles> discarded,
+    RecoveryResult result) {
+  private static final int MOST_ERRORS = 4;
+  private static final int MOST_LINES_OF_ITEM = 50;
+
+  private List<String> faulted() {
+    return ServiceFault.hitBy(target, steps);
+  }
+
+  private Diagnosis diagnosis(String what, List<Line> lines, Symptom symptom) {
+    return new Diagnosis(
+        what + " after " + ServiceFault.describe(target, steps),
+        result.cause() + " " + faulted(),
+        lines,
+        symptom);
+  }
+
+  public Diagnosis ofRecovery(RecoveryRule rule, Optional<ConnectionChange> network) {
+    Observation run = rule.lastUnaided();
+    Optional<String> stuck = rule.stuckService();
+    List<Line> lines = new ArrayList<>();
+    lines.add(
+        new Line(
+            "tests",
+            run.testError()
+                .map(
+                    error ->
+                        "%s (%s)"
+                            .formatted(ErrorLines.cause(run.output()).orElse(error), rule.course()))
+                .orElse("they pass, and so do not notice it")));
+    run.exits().forEach(exit -> lines.add(new Line("crash", exit.words())));
+    List<String> examined = stuck.map(List::of).orElse(List.copyOf(logs.keySet()));
+    examined.stream()
+        .flatMap(
+            service ->
+                NewErrors.in(logs.get(service), faultNanos, run.endedNanos()).stream()
+                    .map(error -> new Line(service + " log", error)))
+        .limit(MOST_ERRORS)
+        .forEach(lines::add);
+    List<ConnectionChange.Finding> connections = new ArrayList<>();
+    if (stuck.isPresent() && network.isPresent()) {
+      // A fault of the stuck service itself may have hit its connections to any other.
+      (faulted().equals(examined) ? logs.keySet() : faulted())
+          .stream()
+              .filter(other -> !examined.contains(other))
+              .forEach(
+                  other -> network.get().between(stuck.get(), other).ifPresent(connections::add));
+    }
+    connections.forEach(each -> lines.add(new Line("network", each.words())));
+    Symptom symptom =
+        connections.stream()
+            .map(ConnectionChange.Finding::symptom)
+            .sorted()
+            .findFirst()
+            .orElse(rule.wasRepaired() ? Symptom.NEEDS_A_RESTART : Symptom.NO_RESTART_HELPS);
+    lines.addAll(files());
+    if (!run.exits().isEmpty()) {
+      symptom = Symptom.CRASHES;
+    } else if (!discarded.isEmpty() && !rule.wasRepaired()) {
+      symptom = Symptom.DATA_ON_NO_VOLUME;
+    }
+    return diagnosis(stuck.orElse("the stack") + " does not recover", lines, symptom);
+  }
+
+  public Diagnosis ofItems(ItemLedger.Wrong item) {
+    boolean isLost = result.outcome() == RecoveryResult.Outcome.LOST;
+    List<Line> lines = new ArrayList<>(List.of(new Line("items", item.all())));
+    lines.add(
+        new Line(
+            "item",
+            item.id()
+                + item.acceptedNanos()
+                    .map(nanos -> " was accepted " + when(nanos))
+                    .orElse(" was handed in once, with an unknown outcome")));
+    logs.forEach(
+        (service, log) ->
+            log.stream()
+                .filter(each -> each.text().contains(Integer.toString(item.id())))
+                .limit(MOST_LINES_OF_ITEM)
+                .forEach(
+                    each ->
+                        ErrorLines.quoted(each.text())
+                            .ifPresent(
+                                text ->
+                                    lines.add(
+                                        new Line(
+                                            service + " log",
+                                            "%s (%s)".formatted(text, when(each.nanos())))))));
+    lines.addAll(files());
+    return isLost
+        ? diagnosis(
+            "accepted work is lost",
+            lines,
+            discarded.isEmpty() ? Symptom.LOST_WORK : Symptom.DATA_ON_NO_VOLUME)
+        : diagnosis("work is done twice", lines, Symptom.DOUBLED_WORK);
+  }
+
+  public Diagnosis ofStops(GracefulStops stops) {
+    return diagnosis(
+        "there is downtime",
+        stops.harms().stream().map(harm -> new Line("stop", harm)).toList(),
+        Symptom.DROPPED_REQUESTS);
+  }
+
+  private List<Line> files() {
+    return discarded.stream()
+        .distinct()
+        .map(each -> new Line("files", ServicesTarget.namesOf(target).in(each.words())))
+        .toList();
+  }
+
+  private String when(long nanos) {
+    return String.format(
+        Locale.ROOT,
+        "%.1f s %s the fault began",
+        Math.abs(nanos - faultNanos) / 1e9,
+        nanos <= faultNanos ? "before" : "after");
+  }
+}

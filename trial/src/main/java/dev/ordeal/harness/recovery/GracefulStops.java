@@ -1,0 +1,101 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.check.explain.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Counts what the graceful stops of one check do to the requests that are under way. */
+public final class GracefulStops {
+  private record Stop(String node, long nanos) {}
+
+  private final long headStartNanos;
+  private final List<Stop> stops = new ArrayList<>();
+  private final Set<String> killed = new TreeSet<>();
+  private final List<String> errors = new ArrayList<>();
+  private int underWay;
+
+  /**
+   * Creates one that ignores commands with a shorter head start, which may not have connected yet.
+   */
+  public GracefulStops(long headStartNanos) {
+    this.headStartNanos = headStartNanos;
+  }
+
+  public void began(String node, long nanos) {
+    stops.add(new Stop(node, nanos));
+  }
+
+  public void hadToKill(String service) {
+    killed.add(service);
+  }
+
+  /**
+   * Hears that a write or a run of the tests has just ended. One within a stopped node says
+   * nothing.
+   */
+  public void requestEnded(long beganNanos, Predicate<String> ranOn, Optional<String> error) {
+    List<Stop> met =
+        stops.stream().filter(stop -> stop.nanos >= beganNanos + headStartNanos).toList();
+    if (!met.isEmpty() && met.stream().map(Stop::node).noneMatch(ranOn)) {
+      underWay++;
+      error.ifPresent(errors::add);
+    }
+  }
+
+  /** Returns the words for a cell; none if the stops did no harm. */
+  public String brief() {
+    List<String> parts = new ArrayList<>();
+    if (!errors.isEmpty()) {
+      parts.add(errors.size() + " dropped");
+    }
+    if (!killed.isEmpty()) {
+      parts.add("killed");
+    }
+    return String.join(", ", parts);
+  }
+
+  List<String> harms() {
+    List<String> all = new ArrayList<>();
+    if (!errors.isEmpty()) {
+      all.add(
+          "a graceful stop dropped %s of %s under way: %s"
+              .formatted(errors.size(), Phrases.count(underWay, "request"), errors.get(0)));
+    }
+    killed.forEach(
+        service ->
+            all.add(
+                "service " + service + " did not stop within its grace period, and was killed"));
+    return all;
+  }
+
+  /** Says so if no request can have shown whether a stop drops any. */
+  public Optional<String> lackOfRequests() {
+    return stops.isEmpty() || underWay > 0
+        ? Optional.empty()
+        : Optional.of(
+            "No request was under way at the stop, so none could be dropped: no-downtime needs one that takes over a second.");
+  }
+
+  /** Adds the harm to a result that has passed. */
+  public RecoveryResult judge(RecoveryResult passed, boolean isForbidden) {
+    if (harms().isEmpty()) {
+      return passed;
+    }
+    String words = String.join("; ", harms()) + ".";
+    return isForbidden
+        ? passed.withItems(RecoveryResult.Outcome.DOWNTIME, "Downtime: " + words, 0, passed.items())
+        : passed.withItems(
+            passed.outcome(), passed.words() + " " + Phrases.capitalized(words), 0, passed.items());
+  }
+
+  public void clear() {
+    stops.clear();
+    killed.clear();
+    errors.clear();
+    underWay = 0;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.ErrorLines;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the errors that a service has logged since a fault, and never before it. */
+final class NewErrors {
+  private static final Pattern NUMBER = Pattern.compile("\\b(?=[a-zA-Z_]*+\\d)\\w++");
+
+  private NewErrors() {}
+
+  /** Returns the first of them and the most frequent one, each with its count. */
+  static List<String> in(List<Containers.LogEntry> log, long fromNanos, long toNanos) {
+    Map<String, List<Containers.LogEntry>> alike =
+        log.stream()
+            .filter(each -> each.nanos() <= toNanos && ErrorLines.isError(each.text()))
+            .sorted(Comparator.comparingLong(Containers.LogEntry::nanos))
+            .collect(
+                Collectors.groupingBy(
+                    each -> NUMBER.matcher(each.text()).replaceAll("#"),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    List<List<Containers.LogEntry>> fresh =
+        alike.values().stream().filter(same -> same.get(0).nanos() >= fromNanos).toList();
+    String before = log.size() < Containers.LOG_LINES ? ", never before the fault" : "";
+    return Stream.concat(
+            fresh.stream().limit(1),
+            fresh.stream().max(Comparator.comparingInt(List::size)).stream())
+        .distinct()
+        .flatMap(
+            same ->
+                ErrorLines.quoted(same.get(0).text())
+                    .map(
+                        text ->
+                            "%s (%s%s)"
+                                .formatted(
+                                    text,
+                                    same.size() == 1 ? "once" : same.size() + " times",
+                                    before))
+                    .stream())
+        .toList();
+  }
+}

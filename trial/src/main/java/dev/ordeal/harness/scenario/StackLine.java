@@ -1,0 +1,50 @@
+package dev.ordeal.harness.scenario;
+
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import java.util.Optional;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.workload.settings.Settings;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The line {@code stack}, with which a scenario of a Compose file and its ordinary tests begins. It
+ * has the settings of both the target and the workload.
+ */
+record StackLine(Map<String, Object> ofTarget, Map<String, Object> ofWorkload) {
+  static final String WORD = "stack";
+
+  /** The options that its services decide, or that only clients have. */
+  static final Set<String> NEEDLESS = Set.of("nodes", "clients", "client-timeout");
+
+  static StackLine split(Map<String, Object> all) {
+    StackLine line = new StackLine(new LinkedHashMap<>(), new LinkedHashMap<>());
+    Settings limits = new CommandWorkload().settings();
+    all.forEach(
+        (name, value) ->
+            (limits.find(name).isPresent() ? line.ofWorkload : line.ofTarget).put(name, value));
+    Optional.ofNullable(all.get("services")).ifPresent(nodes -> line.ofTarget.putIfAbsent(ComposeTarget.SERVING, nodes));
+return line;
+  }
+
+  static Map<String, Object> of(TrialPlan plan) {
+    Map<String, Object> all = new LinkedHashMap<>(plan.target().settings().changes());
+    all.remove(ComposeTarget.SERVING);
+    all.putAll(plan.workload().settings().changes());
+    return all;
+  }
+
+  /** Leaves out the kind that all verdicts of the tests have. */
+  static String expectation(Failure failure) {
+    return failure.isWrongAnswer() && !failure.cause().isEmpty()
+        ? failure.cause()
+        : failure.expectation();
+  }
+
+  /** Undoes that: a kind is a single word, and those causes have several. */
+  static String withKind(String expectation) {
+    return expectation.matches("[^ :]+ .*") ? Failure.HISTORY + ": " + expectation : expectation;
+  }
+}

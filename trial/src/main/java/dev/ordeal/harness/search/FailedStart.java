@@ -1,0 +1,67 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.report.secret.Secrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Notices that a stack starts in no trial of a search. The simulator may be the cause, so that is
+ * no failure. Thread-safe.
+ */
+final class FailedStart {
+  private record First(SeedPath path, RunOutcome outcome) {}
+
+  private Optional<First> first = Optional.empty();
+  private boolean hasStarted;
+
+  /** Counts a trial. A stack with ordinary tests has started once they pass. */
+  synchronized void add(SeedPath path, RunOutcome outcome, boolean hasTests) {
+    hasStarted |= hasTests ? outcome.hasSteps() : outcome.run().isPresent();
+    first = hasStarted ? Optional.empty() : Optional.of(new First(path, outcome));
+  }
+
+  synchronized boolean excuses(RunOutcome failed) {
+    return !hasStarted && failed.run().isEmpty();
+  }
+
+  synchronized void clear() {
+    first = Optional.empty();
+  }
+
+  synchronized Optional<String> reason() {
+    return first
+        .map(First::outcome)
+        .map(
+            outcome ->
+                outcome
+                    .failure()
+                    .map(Failure::words)
+                    .orElseGet(() -> outcome.run().orElseThrow().verdict().reason()))
+        .map(Secrets::masked);
+  }
+
+  /** Runs that trial again to keep its logs, and says where they are. */
+  synchronized List<String> notes(SearchPlan plan, FailureStore store, TrialSimulator simulator)
+      throws TrialException {
+    List<String> notes = new ArrayList<>();
+    if (first.isPresent()) {
+      if (first.get().path.kind() != SeedPath.Kind.CELL) {
+        notes.add(reason().orElseThrow());
+      }
+      store.store(
+          first.get().path,
+          first.get().outcome,
+          simulator,
+          run -> notes.add("The logs are in " + run + "."));
+      notes.add("The simulator may be the cause. " + Commands.onDocker(plan.space()));
+    }
+    return notes;
+  }
+}
