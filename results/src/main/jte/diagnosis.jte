@@ -5,5 +5,7 @@
   @for(var line : diagnosis.lines())
   <dt>${line.label()}</dt><dd>${line.text()}</dd>
   @endfor
+  @if(!run.isEmpty())
   <dt>usual fixes</dt><dd><a href="${run}/${diagnosis.symptom().link()}">${diagnosis.symptom().heading()}</a></dd>
+  @endif
 </dl>

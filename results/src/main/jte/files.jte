@@ -3,7 +3,7 @@
 @import static dev.ordeal.report.Quantities.count
 @param ReportData report
 @if(report.run() != null)
-!{var links = FileLinks.of(report.run());}
+!{var links = FileLinks.of(report.run(), report.names());}
 @template.links(links = links.own())
 @if(!links.ofNodes().isEmpty())
     <h3>Nodes</h3>

@@ -123,6 +123,16 @@
     @endfor
     </section>
 @endif
+@if(!search.phases().isEmpty())
+<section id="phases">
+  <h2>Where the time went</h2>
+  <dl class="tiles">
+    @for(var phase : search.phases())
+    @template.tile(name = phase.name(), figure = Quantities.duration(phase.millis() * 1_000_000))
+    @endfor
+  </dl>
+</section>
+@endif
 <section>
 <h2>Command to search again</h2>
 <pre class="command"><code>${search.command()}</code></pre>

@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +95,7 @@ final class HostedJvm {
         "start",
         () -> {
           classes.begin(number);
+          program.security().forEach(Security::setProperty);
           new Launcher(process, classes, program.mainClass(), program.arguments(), loop::note)
               .start();
         });

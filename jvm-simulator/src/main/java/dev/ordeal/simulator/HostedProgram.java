@@ -12,6 +12,7 @@ import java.util.jar.Manifest;
  *
  * @param defaults the system properties that its own JVM would set
  * @param properties those given with {@code -D}
+ * @param security the security properties of its image
  */
 public record HostedProgram(
     List<Entry> classPath,
@@ -20,7 +21,8 @@ public record HostedProgram(
     List<String> options,
     List<String> assertions,
     Map<String, String> defaults,
-    Map<String, String> properties) {
+    Map<String, String> properties,
+    Map<String, String> security) {
   /** A jar or folder of the container, and a real one with the same classes that never changes. */
   public record Entry(Path seen, Path real) {}
 

@@ -4,6 +4,7 @@ import dev.ordeal.simulator.linux.Container;
 import dev.ordeal.simulator.linux.ContainerFiles;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.linux.Execution;
+import dev.ordeal.simulator.linux.HostKernel;
 import dev.ordeal.simulator.linux.JavaProcess;
 import dev.ordeal.simulator.linux.OutputCopies;
 import dev.ordeal.simulator.linux.Owner;
@@ -84,6 +85,11 @@ public record LinuxHost(Host host) {
   /** Writes what its programs have printed to their log. Call it between steps. */
   public void saveLog() {
     host.saveLog();
+  }
+
+  /** Returns how many system calls the running program made in its first ten seconds. */
+  public long callsAtStart() {
+    return host.kernel().map(HostKernel::callsAtStart).orElse(0L);
   }
 
   /** Returns the real paths of its volumes that other hosts mount too. */

@@ -50,6 +50,7 @@ final class MeasuredSearch {
   private final TrialSimulator ofFixed = new TrialSimulator();
 
   private final SearchRow row;
+  private final Duration probeTime;
   private final Optional<SystemProbe> probe;
   private final ExplorationSpace space;
   private final SearchLimits limits;
@@ -67,10 +68,11 @@ final class MeasuredSearch {
       throws TrialException {
     this.row = row;
     ExplorationSpace given = row.space(registry);
+    long begun = System.nanoTime();
     this.probe =
         SystemProbe.fits(given) ? Optional.of(SystemProbe.run(given, simulator)) : Optional.empty();
-    this.space =
-        probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
+    this.space = probe.map(done -> done.applyTo(given)).orElse(given);
+    probeTime = Duration.ofNanos(System.nanoTime() - begun);
     this.limits = limits;
     this.store = new FailureStore(space, store, Shrinker.Limits.RUNS);
   }
@@ -107,6 +109,7 @@ final class MeasuredSearch {
   private SearchResult run(long seed) throws TrialException, IOException, InterruptedException {
     List<SearchResult.Found> failures = new ArrayList<>();
     Corpus corpus = new Corpus(seed, 1, probe.map(SystemProbe::failed).orElse(List.of()));
+    corpus.planAfter(probe, probeTime, space);
     boolean counts = false;
     while (!counts && searched.compareTo(limits.search()) < 0) {
       // An exploration reports only the first of like failures, so it begins anew after each.

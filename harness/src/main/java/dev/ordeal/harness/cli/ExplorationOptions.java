@@ -6,6 +6,8 @@ import dev.ordeal.harness.search.SpaceOptions;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.workload.settings.Durations;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -114,8 +116,12 @@ final class ExplorationOptions {
    * @throws IllegalArgumentException with one line, if a name or value is invalid
    */
   ExplorationSpace space(Registry registry, String bug) {
+    return space(registry, bug, Durations.LONGEST);
+  }
+
+  ExplorationSpace space(Registry registry, String bug, Duration startLimit) {
     ExplorationSpace space =
-        chosen(bug, "all").space(registry, date(), settings.all(), settings::apply);
+        chosen(bug, "all").space(registry, date(), settings.all(), startLimit, settings::apply);
     return nodes == null ? space : space.withNodes(nodes);
   }
 }

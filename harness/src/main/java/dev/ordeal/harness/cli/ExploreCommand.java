@@ -5,7 +5,6 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.compose.NoTestsException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.environment.worker.WorkerHost;
-import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.BugMatrix;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
@@ -17,8 +16,8 @@ import dev.ordeal.harness.explore.ScenarioResult;
 import dev.ordeal.harness.explore.SeedFile;
 import dev.ordeal.harness.nightly.Shard;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SlowStartException;
 import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.search.ClusterSearch;
 import dev.ordeal.harness.search.Commands;
 import dev.ordeal.harness.search.CoverageReport;
@@ -26,8 +25,8 @@ import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
-import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -55,7 +54,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Each failure is stored as a run with a report, and shrunk to a scenario of a few lines.",
-      "Shrinking takes up to a minute (five for a program's timed trial) or a fifth of --time-limit, whichever is longer. Ctrl-C keeps the shortest scenario so far.",
+      "Shrinking and explaining all failures takes about two minutes, or two fifths of a longer --time-limit. Ctrl-C keeps the shortest scenario so far.",
       "Exit codes: 0 nothing found, 1 failure found, 2 most trials had no verdict, 254 bad arguments, 255 harness error.",
       "",
       "Examples:",
@@ -65,7 +64,6 @@ import picocli.CommandLine.Option;
       "  ordeal explore --plant M09"
     })
 final class ExploreCommand implements Callable<Integer> {
-  private static final Duration EXPLAIN_LIMIT = Duration.ofSeconds(20);
 
   @Mixin private ExplorationOptions options;
 
@@ -190,6 +188,8 @@ final class ExploreCommand implements Callable<Integer> {
           .getErr()
           .printf("unknown: %s%nOr add a smoke test:%n%s", e.getMessage(), e.example().indent(2));
       return ExitCode.UNKNOWN;
+    } catch (SlowStartException e) {
+      throw new CommandFailure(ExitCode.UNKNOWN, e.getMessage(), e);
     } catch (IllegalArgumentException | LaterVersionException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     } catch (EnvironmentException e) {
@@ -234,7 +234,10 @@ final class ExploreCommand implements Callable<Integer> {
     ExplorationSpace space =
         docker()
             .map(access -> options.onDocker(registry, access))
-            .orElseGet(() -> options.space(registry, plant));
+            .orElseGet(
+                () ->
+                    options.space(
+                        registry, plant, Objects.requireNonNullElse(timeLimit, Durations.LONGEST)));
     if (docker().isEmpty()) {
       new SimEnvironment().check(space.target());
     }
@@ -295,15 +298,7 @@ final class ExploreCommand implements Callable<Integer> {
     SearchRecord search = result.page().search();
     List<FailureStore.Kept> kept = List.copyOf(result.fresh().values());
     output.worst(kept);
-    output.working("comparing each failure with runs that pass, for its report");
-    result
-        .fresh()
-        .forEach(
-            (finding, each) -> {
-              if (!RecoveryStrategy.isMinimal(result.space(), finding.path())) {
-                each.shrunk().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
-              }
-            });
+
     output.working("writing the reports");
     Optional<CoverageReport> lines =
         coverage.write(
@@ -334,19 +329,6 @@ final class ExploreCommand implements Callable<Integer> {
       case PASSED -> ExitCode.VALID;
       case ERROR, UNFINISHED, UNKNOWN -> ExitCode.UNKNOWN;
     };
-  }
-
-  /** Adds suspects to a run. An error is only printed, since the failure counts without them. */
-  private void explain(Path run, Shrinker.Shrunk shrunk, TrialSimulator simulator) {
-    try {
-
-      if (shrunk.scenario().length() <= Explainer.LINES_MAX && shrunk.outcome().run().isPresent()) {
-        new Explainer(RunDirectory.open(run), shrunk.scenario().failingAtStall(), simulator)
-            .explainShrunk(EXPLAIN_LIMIT);
-      }
-    } catch (TrialException | IOException e) {
-      spec.commandLine().getErr().println("no suspects for " + run + ": " + e.getMessage());
-    }
   }
 
   private int matrix(PrintWriter out, ExploreLine line, List<String> bugs)

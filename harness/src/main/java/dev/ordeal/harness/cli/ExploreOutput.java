@@ -23,7 +23,7 @@ import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.harness.search.ShutdownHook;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.page.SearchPage;
-import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.workload.settings.Durations;
@@ -65,6 +65,9 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   private final boolean silent;
   private final ExploreLine line;
   private final Set<String> said = new HashSet<>();
+  private final long createdNanos = System.nanoTime();
+  private final Set<String> suspects = new HashSet<>();
+  private final Set<String> commands = new HashSet<>();
   private final Set<SeedPath> told = new HashSet<>();
 
   private final Consumer<TrialPlan> trials;
@@ -121,8 +124,15 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   }
 
   @Override
-  public void diagnosed(Diagnosis diagnosis) {
-    say("found: " + diagnosis.title());
+  public Duration preparation() {
+    return Duration.ofNanos(System.nanoTime() - createdNanos);
+  }
+
+  @Override
+  public synchronized void suspected(FailureEntry suspect) {
+    suspects.add(suspect.expectation());
+    commands.add(suspect.command());
+    SearchProgress.super.suspected(suspect);
   }
 
   /** Says how long the search will take. */
@@ -137,7 +147,10 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
       extra.add("measuring coverage");
     }
     if (!hasTable) {
-      extra.add("shrinking and explaining each failure");
+      extra.add(
+          "about "
+              + Durations.text(plan.examinationLimit())
+              + " to shrink and explain all failures");
     }
     say(
         "trials run for up to %s%s%s"
@@ -217,14 +230,18 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
       Failure failure, List<String> drawn, Path directory, String command) {
 
     say(
-        failure.name().equals(failure.kind())
-            ? failure.kind() + ": " + failure.words()
-            : failure.words());
+        suspects.remove(failure.expectation())
+            ? "confirmed: " + failure.name()
+            : failure.name().equals(failure.kind())
+                ? failure.kind() + ": " + failure.words()
+                : failure.words());
     if (!drawn.isEmpty()) {
       say("drawn:  " + String.join(" ", drawn));
     }
     say("kept in " + directory);
-    say("again:  " + command);
+    if (!commands.contains(command)) {
+      say("again:  " + command);
+    }
   }
 
   @Override
@@ -338,7 +355,8 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     return progress.coverage().reasons().stream()
         .filter(
             reason ->
-                reason.kind() != Doubt.Kind.NO_EFFECT && (!hasTable || reason.kind().endsTrial()))
+                reason.kind() != Doubt.Kind.NO_EFFECT
+                    && (!hasTable || (reason.kind().endsTrial() && progress.seeds() > 1)))
         .toList();
   }
 }

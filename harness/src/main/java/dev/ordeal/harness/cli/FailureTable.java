@@ -31,7 +31,10 @@ final class FailureTable {
     }
     List<FailureEntry> plain =
         search.failures().stream()
-            .filter(each -> each.state() != State.NEW || each.diagnoses().isEmpty())
+            .filter(
+                each ->
+                    each.state() != State.SUSPECTED
+                        && (each.state() != State.NEW || each.diagnoses().isEmpty()))
             .toList();
     if (!plain.isEmpty()) {
       TextTable table = new TextTable("<state", "<failure", ">trials", "<needs", "<scenario");
@@ -49,11 +52,17 @@ final class FailureTable {
     }
     search.failures().stream()
         .filter(each -> each.state() != State.NEW && each.state() != State.KNOWN)
-        .forEach(each -> lines.add(each.file() + ": " + each.words()));
+        .forEach(
+            each ->
+                lines.add(
+                    each.state() == State.SUSPECTED
+                        ? "suspected, and not confirmed: %s\nagain:  %s"
+                            .formatted(each.words(), each.command())
+                        : each.file() + ": " + each.words()));
     notes.forEach(each -> lines.add("note: " + each));
     lines.addAll(diagnoses(page));
     lines.addAll(summary);
-    if (search.count(State.NEW) > 0) {
+    if (search.count(State.NEW) > 0 && (!plain.isEmpty() || !search.known().isEmpty())) {
       lines.add(
           search
               .acceptCommand(page.directory())

@@ -16,9 +16,6 @@ final class RecoveryText {
   private static final int WIDTH = 100;
   private static final int GAP = 2;
 
-  /** The report has all. */
-  private static final int LINES_PER_LABEL = 3;
-
   private RecoveryText() {}
 
   /** Returns the columns that were tried. Those that do not fit begin another table below. */
@@ -75,7 +72,8 @@ final class RecoveryText {
   }
 
   /**
-   * Returns a failure with its evidence, and then these paths and commands, which are not wrapped.
+   * Returns a failure with the first and last line of each label, and then these paths and
+   * commands, which are not wrapped.
    */
   static List<String> failure(Diagnosis diagnosis, List<Diagnosis.Line> paths, Terminal terminal) {
     int indent =
@@ -91,8 +89,8 @@ final class RecoveryText {
             Collectors.groupingBy(Diagnosis.Line::label, LinkedHashMap::new, Collectors.toList()))
         .forEach(
             (label, same) ->
-                same.stream()
-                    .skip(Math.max(0, same.size() - LINES_PER_LABEL))
+                Stream.of(same.get(0), same.get(same.size() - 1))
+                    .distinct()
                     .forEach(
                         line ->
                             lines.add(

@@ -60,6 +60,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
     if (ended.unfit().isPresent()) {
       return "the stack cannot be judged, as said above";
     }
+    if (search().count(FailureEntry.State.SUSPECTED) > 0) {
+      return "there was no time to confirm a suspected failure";
+    }
     if (ended.lacksTime()) {
       return search().tried().trials() == 0
           ? "no trial ended within the time limit"
@@ -123,7 +126,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
       case UNKNOWN, ERROR, UNFINISHED ->
           lacksCells()
               ? "search again with a higher limit, or without --seeds and --time-limit"
-              : ended.lacksTime() ? longer : "fix the cause given above, and search again";
+              : ended.lacksTime() || search().count(FailureEntry.State.SUSPECTED) > 0
+                  ? longer
+                  : "fix the cause given above, and search again";
     };
   }
 

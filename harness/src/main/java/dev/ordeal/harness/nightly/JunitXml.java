@@ -164,7 +164,12 @@ public final class JunitXml {
         "failures",
         search.count(State.NEW) + search.count(State.BACK_AGAIN) + count(cells, "failure"));
     attribute(
-        xml, "errors", search.count(State.NOT_CHECKED) + (isError ? 1 : 0) + count(cells, "error"));
+        xml,
+        "errors",
+        search.count(State.NOT_CHECKED)
+            + search.count(State.SUSPECTED)
+            + (isError ? 1 : 0)
+            + count(cells, "error"));
     attribute(xml, "skipped", search.count(State.KNOWN) + count(cells, "skipped"));
     xml.writeStartElement("properties");
     property(xml, "command", search.command());
@@ -194,7 +199,8 @@ public final class JunitXml {
       String detail = each.line() + "\n" + each.scenario() + "\nto run it again: " + each.command();
       switch (each.state()) {
         case NEW, BACK_AGAIN -> problem(xml, "failure", each.state().word(), each.words(), detail);
-        case NOT_CHECKED -> problem(xml, "error", each.state().word(), each.words(), detail);
+        case NOT_CHECKED, SUSPECTED ->
+            problem(xml, "error", each.state().word(), each.words(), detail);
         case KNOWN -> {
           xml.writeEmptyElement("skipped");
           attribute(xml, "message", "known: " + each.words());

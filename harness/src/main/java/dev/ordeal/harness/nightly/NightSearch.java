@@ -9,6 +9,7 @@ import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.search.SpaceOptions;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.workload.settings.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -135,7 +136,8 @@ record NightSearch(
       if (word("command").or(() -> word("share")).isPresent()) {
         throw new IllegalArgumentException("'command' and 'share' need 'on: docker'");
       }
-      ExplorationSpace space = options.space(registry, word("date"), settings, this::withSettings);
+      ExplorationSpace space =
+          options.space(registry, word("date"), settings, Durations.LONGEST, this::withSettings);
       return fields
           .optional("nodes")
           .map(value -> at(value, () -> space.withNodes(count(value))))

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.SharedPages;
 import dev.ordeal.simulator.process.HostClock;
 
 /** The host's clock, as its Linux programs see it. */
@@ -9,9 +10,6 @@ final class Clocks {
 
   /** Some programs take a monotonic time near 0 for "never". */
   private static final long UPTIME_AT_BEGINNING = 1_000_000_000_000L;
-
-  /** A thread that only looks at the clock yields after so many looks. */
-  private static final int MOST_LOOKS = 2_000;
 
   /** Go rounds the time-out of epoll down to milliseconds, and would poll through the rest. */
   private static final long TIME_OUT_SLACK_NANOS = 1_000_000;
@@ -75,7 +73,7 @@ final class Clocks {
   /** Shows the time to the thread that runs next. */
   void publish() {
     seen = monotonic();
-    kernel.spawner().pages().setClocks(seen, wall(), MOST_LOOKS);
+    kernel.spawner().pages().setClocks(seen, wall(), SharedPages.MOST_LOOKS);
   }
 
   /** Lets the time pass that its looks at the clock have taken. */

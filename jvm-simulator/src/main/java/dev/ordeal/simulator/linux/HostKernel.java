@@ -32,6 +32,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -43,6 +44,9 @@ public final class HostKernel extends Kernel {
   private static final String POSSIBLE_CAUSE = "a possible cause: ";
 
   private static final long CALL_NANOS = 1_000;
+  private static final long START_NANOS = 10_000_000_000L;
+  private static final Pattern BROWSER =
+      Pattern.compile(".*/(chrome|chromium|(chrome-)?headless.shell|firefox(-bin|-esr)?|msedge)");
 
   /** An entry script may fill a database without a wait, and must not be slowed as a busy loop. */
   private static final long SETUP_CALLS = 150_000;
@@ -80,6 +84,8 @@ public final class HostKernel extends Kernel {
   private String failure;
 
   private boolean terminated;
+  private long firstCallNanos = Long.MAX_VALUE;
+  private long callsAtStart;
   private Optional<ThreadStall> stall = Optional.empty();
   private Optional<EntryScript> entryScript = Optional.empty();
 
@@ -214,6 +220,8 @@ public final class HostKernel extends Kernel {
   void worked() {
     loop.pass(CALL_NANOS);
     loop.budget().countLinuxCall();
+    firstCallNanos = Math.min(firstCallNanos, loop.now());
+    callsAtStart += loop.now() - firstCallNanos < START_NANOS ? 1 : 0;
     Preemption.call();
     goMonitors().called();
     if (random().nextInt(YIELD_ONE_IN) == 0) {
@@ -305,6 +313,12 @@ public final class HostKernel extends Kernel {
   AuxiliaryVector exec(Call call, String path, long arguments, long environment)
       throws IOException {
     Executable program = files.executable(call, path, arguments);
+    if (BROWSER.matcher(path).matches()) {
+      loop.budget()
+          .exhaust(
+              "%s starts the browser %s, and the simulator runs no browser"
+                  .formatted(name(), path));
+    }
     entryScript.ifPresent(script -> script.beforeExec(call, program, environment));
     ElfLoader.RealExec real = file -> super.exec(call, file, program.arguments(), environment);
     AuxiliaryVector vector =
@@ -384,6 +398,11 @@ public final class HostKernel extends Kernel {
 
   Terminals terminals() {
     return terminals;
+  }
+
+  /** Returns how many system calls its programs made in their first ten seconds. */
+  public long callsAtStart() {
+    return callsAtStart;
   }
 
   int firstProcess() {

@@ -1,6 +1,7 @@
 package dev.ordeal.report.page;
 
 import dev.ordeal.report.DiskFailure;
+import dev.ordeal.report.NodeNames;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +25,7 @@ import java.util.stream.Stream;
  * @param leftOut the number of further files of nodes
  */
 record FileLinks(List<Link> own, List<Link> ofNodes, int leftOut) {
+  private static final Pattern NODE_FOLDER = Pattern.compile("^nodes/([^/]+)/");
   private static final int DEPTH_MAX = 5;
   private static final int FILES_MAX = 500;
 
@@ -32,7 +36,7 @@ record FileLinks(List<Link> own, List<Link> ofNodes, int leftOut) {
    */
   record Link(String href, String name, String size) {}
 
-  static FileLinks of(RunDirectory run) {
+  static FileLinks of(RunDirectory run, NodeNames names) {
     List<Path> own =
         Stream.of(
                 run.trial(),
@@ -45,8 +49,8 @@ record FileLinks(List<Link> own, List<Link> ofNodes, int leftOut) {
             .toList();
     List<Path> nodes = nodeFiles(run);
     return new FileLinks(
-        links(run, own),
-        links(run, nodes.subList(0, Math.min(FILES_MAX, nodes.size()))),
+        links(run, names, own),
+        links(run, names, nodes.subList(0, Math.min(FILES_MAX, nodes.size()))),
         Math.max(0, nodes.size() - FILES_MAX));
   }
 
@@ -65,8 +69,22 @@ record FileLinks(List<Link> own, List<Link> ofNodes, int leftOut) {
     }
   }
 
-  private static List<Link> links(RunDirectory run, List<Path> files) {
-    return files.stream().map(file -> link(run, file, run.pathTo(file))).toList();
+  private static List<Link> links(RunDirectory run, NodeNames names, List<Path> files) {
+    return files.stream()
+        .map(
+            file ->
+                link(
+                    run,
+                    file,
+                    NODE_FOLDER
+                        .matcher(run.pathTo(file))
+                        .replaceFirst(
+                            node ->
+                                Matcher.quoteReplacement(
+                                    names.isEmpty()
+                                        ? node.group()
+                                        : names.of(node.group(1)) + ": "))))
+        .toList();
   }
 
   static Link link(RunDirectory run, Path file, String name) {

@@ -55,7 +55,9 @@ public record FailureEntry(
     /** Its scenario cannot be read, or its runs do not say whether it is fixed. */
     NOT_CHECKED,
     KNOWN,
-    NO_LONGER_SEEN;
+    NO_LONGER_SEEN,
+    /** One run has failed, and no second run has confirmed it. */
+    SUSPECTED;
 
     @JsonValue
     public String word() {

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * @param recovery the cells of its table, if ordinary tests judged it
  * @param subject what headings call it; its name in files of earlier releases
  * @param connections those of all its trials
+ * @param phases where its time went
  */
 public record SearchRecord(
     String name,
@@ -47,7 +48,8 @@ public record SearchRecord(
     List<String> notes,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<RecoveryCell> recovery,
     @JsonSetter(nulls = Nulls.AS_EMPTY) String subject,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Connection> connections) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Connection> connections,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Phase> phases) {
   /** The folder of searches in a run store. */
   public static final String FOLDER = "searches";
 
@@ -56,6 +58,9 @@ public record SearchRecord(
 
   private static final RecordFile<SearchRecord> FILE =
       new RecordFile<>("search.json", "explore", StoredFormat.SEARCH, SearchRecord.class);
+
+  /** A part of a search, such as {@code shrinking}, and its real time. */
+  public record Phase(String name, long millis) {}
 
   /** How a search ended; the first that applies. */
   public enum Outcome {
@@ -89,7 +94,7 @@ public record SearchRecord(
       List<String> notes) {
     this(
         name, command, known, ended, millis, failures, tried, errors, notes, List.of(), name,
-        List.of());
+        List.of(), List.of());
   }
 
   /** Returns the record of a search that has not run. */
@@ -113,7 +118,7 @@ public record SearchRecord(
     if (!ended) {
       return Outcome.UNFINISHED;
     }
-    return count(State.NOT_CHECKED) > 0
+    return count(State.NOT_CHECKED) + count(State.SUSPECTED) > 0
             || lacksVerdicts()
             || new RecoveryTable(recovery).isDoubtful()
         ? Outcome.UNKNOWN
@@ -187,7 +192,8 @@ public record SearchRecord(
         notes,
         recovery,
         subject,
-        connections);
+        connections,
+        phases);
   }
 
   /**
@@ -224,7 +230,8 @@ public record SearchRecord(
         Tried.both(notes, other.notes).stream().distinct().toList(),
         RecoveryCell.merged(recovery, other.recovery),
         subject.equals(name) ? other.subject : subject,
-        Tried.both(connections, other.connections).stream().distinct().toList());
+        Tried.both(connections, other.connections).stream().distinct().toList(),
+        millis >= other.millis ? phases : other.phases);
   }
 
   private List<FailureEntry> acceptable() {

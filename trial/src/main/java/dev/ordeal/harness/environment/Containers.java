@@ -64,6 +64,20 @@ public interface Containers {
     throw new UnsupportedOperationException("a command on the host needs Docker");
   }
 
+  /**
+   * Says how a recovery may differ on Docker.
+   *
+   * @param isLong whether its faults lasted long enough for work to pile up
+   */
+  default List<String> caveats(boolean isLong) {
+    return List.of();
+  }
+
+  /** Says which service a slow start is waiting for. */
+  default Optional<String> slowest() {
+    return Optional.empty();
+  }
+
   /** Kills the containers of any service, at the end of a trial. */
   void killForGood(String service);
 

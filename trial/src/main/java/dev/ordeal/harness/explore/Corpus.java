@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -65,6 +66,17 @@ public final class Corpus {
             ? 0
             : Math.floorMod((bounds.firstSeed() - 1) * 618_033_989, 1_000_000_000);
     return new Corpus(bounds.firstSeed() + skipped * step, step, earlier);
+  }
+
+  /** Returns its plan for a space that has one, with what a probe of this length has shown. */
+  public Optional<CoveragePlan> planAfter(
+      Optional<SystemProbe> probe, Duration took, ExplorationSpace space) {
+    if (!space.isPlanned()) {
+      return Optional.empty();
+    }
+    probe.ifPresent(plan(space)::learn);
+    probe.ifPresent(done -> plan(space).took(done.path(), took));
+    return Optional.of(plan(space));
   }
 
   /** Runs a new trial after each earlier one, so that a large corpus cannot use up a budget. */

@@ -68,6 +68,7 @@ public final class Explorer {
   private BooleanSupplier concludes = () -> true;
   private Optional<Duration> cutOff = Optional.empty();
   private SearchRunner runner;
+  private Confirmations confirmations = new Confirmations(Durations.LONGEST);
   private int working;
   private boolean isStopped;
 
@@ -183,6 +184,20 @@ public final class Explorer {
     return this;
   }
 
+  /**
+   * Leaves stalls unconfirmed once repeats have taken half of the time. Other failures are always
+   * repeated.
+   */
+  public Explorer confirmingInHalfOfTheTime() {
+    confirmations = new Confirmations(bounds.time().multipliedBy(bounds.threads()).dividedBy(2));
+    return this;
+  }
+
+  /** Returns how long an average thread has repeated suspects. */
+  public Duration timeOfRepeats() {
+    return confirmations.spent().dividedBy(bounds.threads());
+  }
+
   /** Returns whether each shortcut that the trials used was compared with a run without it. */
   public synchronized boolean hasCheckedShortcuts() {
     return openComparisons == 0 && !shortcuts.hasUnchecked();
@@ -200,7 +215,8 @@ public final class Explorer {
       throws TrialException, InterruptedException {
     runner =
         new SearchRunner(
-            new ShortcutCheck(shortcuts, simulator, strategy::isFixed, strategy::isAbandoned));
+            new ShortcutCheck(shortcuts, simulator, strategy::isFixed, strategy::isAbandoned),
+            confirmations);
     working = bounds.threads();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < bounds.threads(); i++) {
@@ -218,7 +234,7 @@ public final class Explorer {
             runner.abortAll();
           } else if (cutsOff()) {
             runner.abort();
-          } else if (hasEnough()) {
+          } else if (hasEnough() || !confirmations.hasTimeLeft()) {
             runner.abortWaiting();
           }
         }

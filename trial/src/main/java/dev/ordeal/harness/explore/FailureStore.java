@@ -6,7 +6,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -77,7 +77,10 @@ public final class FailureStore {
     void kept(Finding finding, Kept kept) throws IOException;
   }
 
-  private record Stored(RunDirectory run, RunOutcome outcome) {}
+  /**
+   * A stored run and its plan. Shrinking begins at the outcome, which may be that of a cheaper run.
+   */
+  private record Stored(RunDirectory run, TrialPlan plan, RunOutcome outcome) {}
 
   /**
    * Creates a store for findings in a space.
@@ -115,9 +118,7 @@ public final class FailureStore {
 
   /** Returns the command line that replays a trial. */
   public String command(SeedPath path) {
-    return stored.containsKey(path)
-        ? command(path, stored.get(path).outcome().plan())
-        : command(path, "");
+    return stored.containsKey(path) ? command(path, stored.get(path).plan()) : command(path, "");
   }
 
   private String command(SeedPath path, TrialPlan plan) {
@@ -126,15 +127,12 @@ public final class FailureStore {
     if (onStall != OnStall.WAIT) {
       options.append(" --set onStall=").append(onStall.name().toLowerCase(Locale.ROOT));
     }
-    if (!Sample.hasWorldShortcuts(plan) && Sample.hasWorldShortcuts(path.plan(space))) {
-      options.append(" --set shortcuts=false");
-
-    } else if (!FreshBoots.hasKeptDisks(plan) && FreshBoots.hasKeptDisks(path.plan(space))) {
-      options.append(" --set keptDisks=false");
+    List<SearchShortcut> undone = new ArrayList<>(SearchShortcut.allowedBy(path.plan(space)));
+    undone.removeAll(SearchShortcut.allowedBy(plan));
+    if (undone.contains(SearchShortcut.WORLD)) {
+      undone.remove(SearchShortcut.KEPT_DISKS);
     }
-    if (!JdkCheck.hosts(plan) && JdkCheck.hosts(space)) {
-      options.append(" --set imageJava=tuned");
-    }
+    undone.forEach(each -> options.append(" --set ").append(each.setting()));
     Optional.ofNullable(plan.environment().settings().get(WorldSettings.STEPS))
         .filter(
             steps ->
@@ -163,7 +161,7 @@ public final class FailureStore {
           @Override
           public void planned(TrialPlan planned, Path directory) {
             try {
-              stored.put(path, new Stored(RunDirectory.open(directory), failed));
+              stored.put(path, new Stored(RunDirectory.open(directory), failed.plan(), failed));
             } catch (IOException e) {
               throw new UncheckedIOException(e);
             }
@@ -185,6 +183,39 @@ public final class FailureStore {
       }
       return Optional.empty();
     }
+  }
+
+  /**
+   * Runs a suspect under another plan, and keeps that run if it fails in the same way.
+   *
+   * @param trace what the run should repeat; empty if it has another timing or length
+   */
+  public SearchListener.Repeat repeat(
+      SeedPath path,
+      RunOutcome suspect,
+      TrialPlan plan,
+      Optional<Trace> trace,
+      TrialSimulator simulator)
+      throws TrialException {
+    TrialSimulator.StoredTrial again =
+        simulator.storeSecond(named(path, plan), trace, suspect.run().orElseThrow().footprint());
+    RunOutcome outcome = RunOutcome.of(plan, again.trial());
+    if (outcome.shows(suspect.failure().orElseThrow())) {
+      RunOutcome start =
+          RecoveryStrategy.isMinimal(space, path)
+              ? outcome
+              : suspect.isStall() && again.trial().course().lateRecoveries().isEmpty()
+                  ? suspect.onStall(OnStall.FAIL)
+                  : suspect;
+      stored.put(
+          path,
+          new Stored(
+              again.result().run(),
+              plan,
+              start.shows(outcome.failure().orElseThrow()) ? start : outcome));
+      write(path, new Shrinker.Shrunk(outcome.scenario(), outcome, false), UNFINISHED);
+    }
+    return new SearchListener.Repeat(outcome, again.result());
   }
 
   /**
@@ -276,7 +307,8 @@ public final class FailureStore {
       if (RecoveryStrategy.isMinimal(space, path)
           && whole.outcome().run().isPresent()
           && whole.outcome().failure().isPresent()) {
-        Shrinker.Shrunk cell = withoutShortcuts(whole.outcome(), quick);
+        Shrinker.Shrunk cell =
+            new Shrinker.Shrunk(whole.outcome().scenario(), whole.outcome(), true);
         write(path, cell, "Found by exploration.");
         return new Kept(whole.run().path(), Optional.of(cell.scenario()), Optional.of(cell));
       }
@@ -302,27 +334,6 @@ public final class FailureStore {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-  }
-
-  /** A shortcut could hide a later fix, such as a health check that restarts its service. */
-  private static Shrinker.Shrunk withoutShortcuts(RunOutcome failed, TrialSimulator simulator)
-      throws TrialException {
-    Scenario whole = failed.scenario();
-    Scenario plain =
-        whole.with(
-            whole
-                .plan()
-                .with(
-                    whole
-                        .plan()
-                        .environment()
-                        .with(
-                            Map.of(
-                                WorldSettings.SHORTCUTS, false, ProgramWorld.KEPT_DISKS, false))));
-    RunOutcome again = RunOutcome.of(plain.plan(), RunOutcome.Runner.of(plain, simulator));
-    return again.shows(failed.failure().orElseThrow())
-        ? new Shrinker.Shrunk(plain, again, true)
-        : new Shrinker.Shrunk(whole, failed, true);
   }
 
   /** Shrinks a stored finding on from a simpler run; empty if that does not repeat. */

@@ -24,7 +24,7 @@ public final class FreshBoots {
   static TrialPlan applyTo(TrialPlan plan, SeedPath path, ExplorationSpace space) {
     boolean keeps =
         canKeepDisks(plan)
-            && Sample.hasWorldShortcuts(plan)
+            && SearchShortcut.WORLD.isIn(plan)
             && !space.world().containsKey(ProgramWorld.KEPT_DISKS)
             && path.kind() != SeedPath.Kind.PROBE
             && !include(

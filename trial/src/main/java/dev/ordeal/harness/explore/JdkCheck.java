@@ -21,24 +21,20 @@ record JdkCheck(ShortcutCheck check, Strategy.Choice trial, SearchListener liste
   private static final List<String> STUCK_THREADS = List.of("deadlock", TestBed.SPIN);
 
   /** Lets a trial run the Java of its images in the JVM simulator, unless the user has decided. */
-  static TrialPlan hosting(TrialPlan plan, ExplorationSpace space) {
-    return hosts(space) ? plan.with(plan.environment().with(ImageJava.HOSTED.setting())) : plan;
+  static TrialPlan hosting(TrialPlan plan, ExplorationSpace space, SeedPath path) {
+    TrialPlan hosted =
+        hosts(space) ? plan.with(plan.environment().with(ImageJava.HOSTED.setting())) : plan;
+    return hosts(space)
+            && !space.world().containsKey(ImageJava.SETTING)
+            && RecoveryStrategy.strainsJava(space, path)
+        ? SearchShortcut.HOSTED_JAVA.without(hosted)
+        : hosted;
   }
 
   static boolean hosts(ExplorationSpace space) {
     return space.world().containsKey(ImageJava.SETTING)
         ? ImageJava.named(space.world().get(ImageJava.SETTING)) == ImageJava.HOSTED
         : ImageJava.isIn(space.target());
-  }
-
-  static boolean hosts(TrialPlan plan) {
-    return ImageJava.of(plan.environment()) == ImageJava.HOSTED;
-  }
-
-  static TrialPlan onOwnJvms(TrialPlan plan) {
-    return hosts(plan)
-        ? ShortcutCheck.withMoreSteps(plan.with(plan.environment().with(ImageJava.TUNED.setting())))
-        : plan;
   }
 
   /** Returns the outcome that counts. */
@@ -48,14 +44,15 @@ record JdkCheck(ShortcutCheck check, Strategy.Choice trial, SearchListener liste
         : agrees(seen)) {
       return seen;
     }
-    check.shortcuts().stopHostingJava(trial.path(), listener);
-    return running.run(onOwnJvms(seen.plan()), trial.runner().apply(check.simulator()));
+    check.shortcuts().stop(SearchShortcut.HOSTED_JAVA, trial.path(), listener);
+    return running.run(
+        SearchShortcut.HOSTED_JAVA.without(seen.plan()), trial.runner().apply(check.simulator()));
   }
 
   private boolean holds(Scenario scenario, Failure failure) throws TrialException {
     Scenario plain = scenario.withSwitches(List.of());
     ShortcutCheck.Dependence found;
-    if (check.shows(plain.with(onOwnJvms(plain.plan())), failure)) {
+    if (check.shows(plain.with(SearchShortcut.HOSTED_JAVA.without(plain.plan())), failure)) {
       found = ShortcutCheck.Dependence.NONE;
     } else if (STUCK_THREADS.contains(failure.kind())
         || (!scenario.switches().isEmpty() && !check.shows(plain, failure))) {
@@ -63,7 +60,7 @@ record JdkCheck(ShortcutCheck check, Strategy.Choice trial, SearchListener liste
           "failed on JDK 25 only, since Ordeal can neither switch nor examine the threads of the image's own JVM");
       return true;
     } else {
-      found = check.dependence(JdkCheck::onOwnJvms, plain, failure);
+      found = check.dependence(SearchShortcut.HOSTED_JAVA::without, plain, failure);
     }
     switch (found) {
       case NONE -> note("failed on JDK 25 and on the image's own JVM");
@@ -84,7 +81,9 @@ record JdkCheck(ShortcutCheck check, Strategy.Choice trial, SearchListener liste
     Scenario lines = seen.scenario().withSwitches(List.of());
     Scenario tried = isValid ? firstRound(lines) : lines;
     RunOutcome own =
-        RunOutcome.unconfirmed(onOwnJvms(tried.plan()), RunOutcome.Runner.of(tried, check.quick()));
+        RunOutcome.unconfirmed(
+            SearchShortcut.HOSTED_JAVA.without(tried.plan()),
+            RunOutcome.Runner.of(tried, check.quick()));
     if (isValid && own.isValid()) {
       check.shortcuts().passedOnOwnJvms(trial.path(), listener);
     }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.jvm.ImageJava;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
@@ -100,6 +101,22 @@ public final class RecoveryStrategy implements Strategy {
   public static boolean isMinimal(ExplorationSpace space, SeedPath path) {
     return path.kind() == SeedPath.Kind.CELL
         && trials(space).filter(all -> all.isMinimal(number(path))).isPresent();
+  }
+
+  /**
+   * Returns whether a trial is the first outage of something that a Java program needs. Only its
+   * own JVM limits its heap.
+   */
+  static boolean strainsJava(ExplorationSpace space, SeedPath path) {
+    return path.kind() == SeedPath.Kind.CELL
+        && trials(space)
+            .filter(all -> all.round(number(path)) == RecoveryTrials.Round.IDLE)
+            .map(all -> all.cell(number(path)))
+            .filter(
+                cell ->
+                    cell.fault() == ServiceFault.OUTAGE
+                        && ImageJava.needs(space.target(), cell.service().name()))
+            .isPresent();
   }
 
   /** Returns the number of a path's trial. */

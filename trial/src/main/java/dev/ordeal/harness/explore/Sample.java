@@ -1,6 +1,5 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.scenario.RunOutcome;
 import java.util.Set;
@@ -18,17 +17,13 @@ record Sample(Strategy.Choice trial, RunOutcome outcome, Set<Shortcut> used) {
     }
   }
 
-  /** Returns whether a plan's world slows polling and reuses keys. */
-  static boolean hasWorldShortcuts(TrialPlan plan) {
-    return Boolean.TRUE.equals(plan.environment().settings().get(WorldSettings.SHORTCUTS));
-  }
-
   boolean hasUsed(Shortcut shortcut) {
     return used.contains(shortcut);
   }
 
-  boolean hasKeptClasses() {
-    return hasUsed(Shortcut.KEPT_CLASSES) || hasUsed(Shortcut.CLIENT_CLASSES);
+  boolean took(SearchShortcut shortcut) {
+    return hasUsed(shortcut.reported)
+        || (shortcut == SearchShortcut.KEPT_CLASSES && hasUsed(Shortcut.CLIENT_CLASSES));
   }
 
   boolean isValid() {

@@ -1,7 +1,9 @@
 package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import java.io.IOException;
@@ -12,12 +14,32 @@ public interface SearchListener {
   /** Hears nothing, and stores nothing. */
   SearchListener NONE = new SearchListener() {};
 
+  /** The stored second run of a suspect. */
+  record Repeat(RunOutcome outcome, TrialResult stored) {}
+
   /** Hears what is worth telling of a trial, and is not or not yet a failure. */
   default void note(SeedPath path, String words) {}
 
   /** Hears of a new failure before it is repeated. */
   default void suspected(SeedPath path, Failure failure) {
     note(path, "suspected failure (%s); repeating it to make sure".formatted(failure.name()));
+  }
+
+  /** The same, with all of its run. */
+  default void suspected(SeedPath path, RunOutcome suspect) {
+    suspected(path, suspect.failure().orElseThrow());
+  }
+
+  /**
+   * Runs a suspect again with new classes, and stores that run, so that {@link #seen} needs none.
+   * Returns nothing if it stores no runs.
+   *
+   * @param trace what the run should repeat; empty if it has another timing or length
+   */
+  default Optional<Repeat> repeat(
+      SeedPath path, RunOutcome suspect, TrialPlan plan, Optional<Trace> trace)
+      throws TrialException {
+    return Optional.empty();
   }
 
   /**

@@ -1,13 +1,14 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Liveness.OnStall;
+import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.SelfDriven;
+import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.walk.WalkStep;
@@ -26,12 +27,18 @@ final class SearchRunner {
   private static final String WINDOW = "window";
 
   private final ShortcutCheck check;
+  private final Confirmations confirmations;
   private final Shortcuts shortcuts;
+
+  /** The trials whose stall has been waited out. */
+  private final Set<SeedPath> awaited = ConcurrentHashMap.newKeySet();
+
   private final Set<Thread> abortable = ConcurrentHashMap.newKeySet();
   private final Set<Thread> neededForPass = ConcurrentHashMap.newKeySet();
   private final Set<Thread> confirming = ConcurrentHashMap.newKeySet();
 
-  SearchRunner(ShortcutCheck check) {
+  SearchRunner(ShortcutCheck check, Confirmations confirmations) {
+    this.confirmations = confirmations;
     this.check = check;
     this.shortcuts = check.shortcuts();
   }
@@ -53,7 +60,7 @@ final class SearchRunner {
     confirming.forEach(Thread::interrupt);
   }
 
-  private interface Work<T> {
+  interface Work<T> {
     T run() throws TrialException;
   }
 
@@ -79,17 +86,18 @@ final class SearchRunner {
     if (!SimEnvironment.runsJavaPrograms(trial.plan().target())) {
       return RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(check.simulator()));
     }
-    Sample sample = among(abortable, () -> sample(trial, listener));
+    Sample sample = among(abortable, () -> first(trial, listener));
     RunOutcome seen = sample.outcome();
     if (isDoubtful.test(seen)
         || shortcuts.doubtsStart(sample)
         || seen.run().filter(check.isAbandoned()).isPresent()) {
-      seen.failure().ifPresent(failure -> listener.suspected(trial.path(), failure));
-      Work<RunOutcome> repeat = () -> check.outcome(sample, RunOutcome::unconfirmed, listener);
       if (seen.failure().isEmpty()) {
-        return among(neededForPass, repeat);
+        return among(neededForPass, () -> check.outcome(sample, RunOutcome::unconfirmed, listener));
       }
-      return seen.isStall() ? examineStall(seen, repeat) : repeat.run();
+      listener.suspected(trial.path(), seen);
+      return seen.isStall()
+          ? examineStall(seen, () -> confirm(sample, listener))
+          : confirmations.timing(() -> confirm(sample, listener));
     }
     shortcuts.add(sample);
     return seen;
@@ -105,15 +113,83 @@ final class SearchRunner {
               abortable,
               () ->
                   RunOutcome.unconfirmed(write.plan(), RunOutcome.Runner.of(write, check.quick())))
-          .run()
-          .filter(run -> !run.course().steps().isEmpty())
-          .isPresent();
+          .hasSteps();
     } catch (TrialException e) {
       if (e.kind() == TrialException.Kind.INTERRUPTED) {
         throw e;
       }
       return false;
     }
+  }
+
+  /**
+   * One run without shortcuts usually decides. Only if it disagrees is each shortcut examined by
+   * itself.
+   */
+  private RunOutcome confirm(Sample sample, SearchListener listener) throws TrialException {
+    RunOutcome seen = sample.outcome();
+    Strategy.Choice trial = sample.trial();
+    if (seen.run().isEmpty()) {
+      return check.outcome(sample, RunOutcome::unconfirmed, listener);
+    }
+    Optional<RunOutcome> excused = seen.isStall() ? excusedByWindow(trial, seen) : Optional.empty();
+    if (excused.isPresent()) {
+      return excused.get();
+    }
+    // A cell is not shrunk, and in its scenario a shortcut could hide a later fix. A whole walk
+    // costs too much on the image's JVM.
+    boolean isCell = trial.path().kind() == SeedPath.Kind.CELL;
+    TrialPlan plan = seen.plan();
+    boolean hasSameCourse = !seen.isStall();
+    for (SearchShortcut each : SearchShortcut.allowedBy(plan)) {
+      if (!check.isFixed(each)
+          && (isCell || (sample.took(each) && each != SearchShortcut.HOSTED_JAVA))) {
+        plan = each.without(plan);
+        hasSameCourse &= !sample.took(each);
+      }
+    }
+    Optional<Trace> trace =
+        hasSameCourse ? seen.run().map(SimulatedTrial::trace) : Optional.empty();
+    Optional<SearchListener.Repeat> second = listener.repeat(trial.path(), seen, plan, trace);
+    List<String> late =
+        second
+            .flatMap(each -> each.outcome().run())
+            .map(run -> run.course().lateRecoveries())
+            .orElse(List.of());
+    late.forEach(words -> listener.note(trial.path(), words));
+    if (second.isPresent() && second.get().outcome().shows(seen.failure().orElseThrow())) {
+      RunOutcome again = second.get().outcome();
+      awaited.add(trial.path());
+      if (hasSameCourse && !trace.equals(again.run().map(SimulatedTrial::trace))) {
+        shortcuts.stop(SearchShortcut.KEPT_CLASSES, trial.path(), listener);
+      }
+      RunOutcome checked =
+          SearchShortcut.HOSTED_JAVA.isIn(plan)
+              ? check.onOwnJvms(sample, seen, RunOutcome::of, listener)
+              : seen;
+      return checked.equals(seen) ? again : checked;
+    }
+    return seen.isStall() && !late.isEmpty() && second.get().outcome().failure().isEmpty()
+        ? second.get().outcome()
+        : check.outcome(sample, RunOutcome::unconfirmed, listener);
+  }
+
+  /** A program that does not start in the JVM simulator gets its image's JVM, and no blame. */
+  private Sample first(Strategy.Choice trial, SearchListener listener) throws TrialException {
+    Optional<Sample> probe = shortcuts.failedProbe(trial.path());
+    Sample sample = probe.isPresent() ? probe.get() : sample(trial, listener);
+    if (sample.took(SearchShortcut.HOSTED_JAVA) && sample.outcome().run().isEmpty()) {
+      Sample own =
+          check.sample(
+              trial,
+              SearchShortcut.HOSTED_JAVA.without(sample.outcome().plan()),
+              RunOutcome::unconfirmed);
+      if (own.outcome().run().isPresent()) {
+        shortcuts.stop(SearchShortcut.HOSTED_JAVA, trial.path(), listener);
+      }
+      return own;
+    }
+    return sample;
   }
 
   private Sample sample(Strategy.Choice trial, SearchListener listener) throws TrialException {
@@ -133,16 +209,17 @@ final class SearchRunner {
       fresh = check.sample(trial, plan, RunOutcome::unconfirmed, /* keepsClasses= */ false);
     } catch (TrialException e) {
       if (e.kind() == TrialException.Kind.INTERRUPTED
-          || !JdkCheck.hosts(plan)
+          || !SearchShortcut.HOSTED_JAVA.isIn(plan)
           || SelfDriven.of(plan).isPresent()) {
         throw e;
       }
-      Sample own = check.sample(trial, JdkCheck.onOwnJvms(plan), RunOutcome::unconfirmed);
-      shortcuts.stopHostingJava(trial.path(), listener);
+      Sample own =
+          check.sample(trial, SearchShortcut.HOSTED_JAVA.without(plan), RunOutcome::unconfirmed);
+      shortcuts.stop(SearchShortcut.HOSTED_JAVA, trial.path(), listener);
       return own;
     }
     if (keeps) {
-      shortcuts.stopKeepingClasses(trial.path(), listener);
+      shortcuts.stop(SearchShortcut.KEPT_CLASSES, trial.path(), listener);
     }
     return fresh;
   }
@@ -158,24 +235,49 @@ final class SearchRunner {
   /** Waits for a late recovery, if an outcome is a stall. */
   RunOutcome waitedOut(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
       throws TrialException {
-    return seen.isStall() ? examineStall(seen, () -> confirmed(trial, seen, listener)) : seen;
+    return !awaited.remove(trial.path()) && seen.isStall()
+        ? examineStall(seen, () -> confirmed(trial, seen, listener))
+        : seen;
   }
 
   /** Leaves a stall without a verdict if the search ends first. */
   private RunOutcome examineStall(RunOutcome seen, Work<RunOutcome> work) throws TrialException {
     try {
-      return among(confirming, work);
+      if (confirmations.hasTimeLeft()) {
+        return confirmations.timing(() -> among(confirming, work));
+      }
     } catch (TrialException e) {
       if (e.kind() != TrialException.Kind.INTERRUPTED) {
         throw e;
       }
-      return doubted(
-          seen,
-          Doubt.Kind.STALL_NOT_AWAITED,
-          "The cluster stalled, and the search ended before a late recovery was ruled out. "
-              + seen.run().orElseThrow().violations().get(0).violation().observed()
-              + ".");
     }
+    return doubted(
+        seen,
+        Doubt.Kind.STALL_NOT_AWAITED,
+        "The cluster stalled, and there was no time to rule out a late recovery. "
+            + seen.run().orElseThrow().violations().get(0).violation().observed()
+            + ".");
+  }
+
+  /** A stall that needs a drawn TCP window is no failure. */
+  private Optional<RunOutcome> excusedByWindow(Strategy.Choice trial, RunOutcome seen)
+      throws TrialException {
+    TrialPlan plan = seen.plan();
+    Object window = plan.environment().settings().get(WINDOW);
+    if (window == null || check.isFixed().test(WINDOW)) {
+      return Optional.empty();
+    }
+    TrialPlan usual =
+        plan.with(plan.environment().with(Map.of(WINDOW, ProgramWorld.DEFAULT.window())));
+    return RunOutcome.unconfirmed(usual, trial.runner().apply(check.quick())).isValid()
+        ? Optional.of(
+            doubted(
+                seen,
+                Doubt.Kind.OTHER,
+                "The cluster stalled with the drawn TCP window, but not with the usual one. With --set window="
+                    + window
+                    + " that counts as a failure."))
+        : Optional.empty();
   }
 
   private RunOutcome confirmed(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
@@ -183,22 +285,7 @@ final class SearchRunner {
     TrialPlan plan = seen.plan();
     listener.note(
         trial.path(), "the cluster stalled; running it again with ten times the patience");
-    Object window = plan.environment().settings().get(WINDOW);
-    if (window != null && !check.isFixed().test(WINDOW)) {
-      TrialPlan usual =
-          plan.with(plan.environment().with(Map.of(WINDOW, ProgramWorld.DEFAULT.window())));
-      if (RunOutcome.unconfirmed(usual, trial.runner().apply(check.quick()))
-          .run()
-          .filter(run -> run.verdict().status() == Verdict.Status.VALID)
-          .isPresent()) {
-        return doubted(
-            seen,
-            Doubt.Kind.OTHER,
-            "The cluster stalled with the drawn TCP window, but not with the usual one. With --set window="
-                + window
-                + " that counts as a failure.");
-      }
-    }
+
     Sample sample = check.sample(trial, plan, RunOutcome::of);
     RunOutcome waited = sample.outcome();
     List<String> late = waited.run().map(run -> run.course().lateRecoveries()).orElse(List.of());

@@ -117,7 +117,7 @@ public record SeedPath(long seed, List<Integer> changes, Kind kind) {
 
   /** Derives the plan of the trial. */
   TrialPlan plan(ExplorationSpace space) {
-    return JdkCheck.hosting(FreshBoots.applyTo(drawn(space), this, space), space);
+    return JdkCheck.hosting(FreshBoots.applyTo(drawn(space), this, space), space, this);
   }
 
   private TrialPlan drawn(ExplorationSpace space) {

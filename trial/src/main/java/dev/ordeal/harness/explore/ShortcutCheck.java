@@ -5,7 +5,6 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.jvm.ImageJava;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -14,7 +13,6 @@ import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioVariants;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,27 +33,6 @@ record ShortcutCheck(
     Predicate<SimulatedTrial> isAbandoned) {
   /** So many more failures must fall on the runs with shortcuts, and none on those without. */
   private static final int FAILURES = 4;
-
-  /** Polling takes more steps without shortcuts. */
-  private static final int MORE_STEPS = 10;
-
-  /** The shortcuts that are settings of the world. */
-  private enum Setting {
-    SHORTCUTS(Shortcut.WORLD, WorldSettings.SHORTCUTS),
-    KEPT_DISKS(Shortcut.KEPT_DISKS, ProgramWorld.KEPT_DISKS);
-
-    private final Shortcut shortcut;
-    private final String key;
-
-    Setting(Shortcut shortcut, String key) {
-      this.shortcut = shortcut;
-      this.key = key;
-    }
-
-    TrialPlan without(TrialPlan plan) {
-      return this == SHORTCUTS ? exact(plan) : FreshBoots.withKeptDisks(plan, false);
-    }
-  }
 
   /** Whether a failure needs a shortcut. */
   enum Dependence {
@@ -86,15 +63,10 @@ record ShortcutCheck(
     if (keepsClasses) {
       allowed.add(Shortcut.KEPT_CLASSES);
     }
-    if (Sample.hasWorldShortcuts(plan)) {
-      allowed.add(Shortcut.WORLD);
-    }
-    if (FreshBoots.hasKeptDisks(plan)) {
-      allowed.add(Shortcut.KEPT_DISKS);
-    }
-    if (JdkCheck.hosts(plan)) {
-      // Every test may host Java, but few do, and a run that hangs takes a minute to repeat.
-      allowed.add(SelfDriven.of(plan).isPresent() ? Shortcut.TUNED_JAVA : Shortcut.HOSTED_JAVA);
+    SearchShortcut.allowedBy(plan).forEach(each -> allowed.add(each.reported));
+    // Every test may host Java, but few do, and a run that hangs takes a minute to repeat.
+    if (SelfDriven.of(plan).isPresent() && allowed.remove(Shortcut.HOSTED_JAVA)) {
+      allowed.add(Shortcut.TUNED_JAVA);
     }
     AtomicReference<Set<Shortcut>> used = new AtomicReference<>(allowed);
     TrialSimulator chosen = keepsClasses ? simulator.keepingClasses() : simulator;
@@ -142,42 +114,45 @@ record ShortcutCheck(
         sample.isValid()
             && sample.hasUsed(Shortcut.WORLD)
             && !sample.hasUsed(Shortcut.KEPT_CLASSES);
-    if (sample.hasKeptClasses() && !isOneRepeatEnough) {
+    if (sample.took(SearchShortcut.KEPT_CLASSES) && !isOneRepeatEnough) {
       Sample fresh = sample(trial, seen.plan(), running, /* keepsClasses= */ false);
       if (!isSame(seen, fresh.outcome())) {
-        shortcuts.stopKeepingClasses(trial.path(), listener);
+        shortcuts.stop(SearchShortcut.KEPT_CLASSES, trial.path(), listener);
         return onSameJvms(fresh, running, listener);
       }
     }
     // A run without the world's shortcuts also boots afresh, so it usually checks both.
     Optional<RunOutcome> exact = Optional.empty();
-    if (isToCheck(sample, Setting.SHORTCUTS)) {
-      exact = otherOutcome(sample, Setting.SHORTCUTS, running, listener);
+    if (isToCheck(sample, SearchShortcut.WORLD)) {
+      exact = otherOutcome(sample, SearchShortcut.WORLD, running, listener);
       if (exact.isEmpty()) {
         return seen;
       }
     }
     Optional<RunOutcome> fresh =
-        isToCheck(sample, Setting.KEPT_DISKS)
-            ? otherOutcome(sample, Setting.KEPT_DISKS, running, listener)
+        isToCheck(sample, SearchShortcut.KEPT_DISKS)
+            ? otherOutcome(sample, SearchShortcut.KEPT_DISKS, running, listener)
             : Optional.empty();
-    if (fresh.isPresent() && !isFixed.test(Setting.KEPT_DISKS.key)) {
-      shortcuts.stopKeepingDisks(trial.path(), listener);
-    } else if (fresh.isEmpty() && exact.isPresent() && !isFixed.test(Setting.SHORTCUTS.key)) {
-      shortcuts.stopWorldShortcuts(trial.path(), listener);
+    if (fresh.isPresent() && !isFixed(SearchShortcut.KEPT_DISKS)) {
+      shortcuts.stop(SearchShortcut.KEPT_DISKS, trial.path(), listener);
+    } else if (fresh.isEmpty() && exact.isPresent() && !isFixed(SearchShortcut.WORLD)) {
+      shortcuts.stop(SearchShortcut.WORLD, trial.path(), listener);
     }
     return fresh.orElse(exact.orElse(seen));
   }
 
+  boolean isFixed(SearchShortcut shortcut) {
+    return shortcut.off.keySet().stream().anyMatch(isFixed);
+  }
+
   /** A failure counts if the user has asked for the setting. */
-  private boolean isToCheck(Sample sample, Setting setting) {
-    return sample.hasUsed(setting.shortcut)
-        && !(sample.outcome().failure().isPresent() && isFixed.test(setting.key));
+  private boolean isToCheck(Sample sample, SearchShortcut setting) {
+    return sample.took(setting) && !(sample.outcome().failure().isPresent() && isFixed(setting));
   }
 
   /** Returns the outcome without a setting, if that has changed the verdict. */
   private Optional<RunOutcome> otherOutcome(
-      Sample sample, Setting setting, Running running, SearchListener listener)
+      Sample sample, SearchShortcut setting, Running running, SearchListener listener)
       throws TrialException {
     return sample.outcome().failure().isPresent()
         ? ofFailure(sample.trial(), sample.outcome(), setting, running)
@@ -209,7 +184,7 @@ record ShortcutCheck(
    * @param keepsClasses only if this sample has had the same trace with new classes
    */
   private Optional<RunOutcome> ofPass(
-      Sample sample, Setting setting, boolean keepsClasses, SearchListener listener)
+      Sample sample, SearchShortcut setting, boolean keepsClasses, SearchListener listener)
       throws TrialException {
     Strategy.Choice trial = sample.trial();
     RunOutcome seen = sample.outcome();
@@ -222,8 +197,8 @@ record ShortcutCheck(
     if (status(exact).equals(Optional.of(Verdict.Status.UNKNOWN))) {
       shortcuts.note(
           trial.path(),
-          "has no verdict with %s=false, and showed no failure as far as it ran"
-              .formatted(setting.key),
+          "has no verdict with %s, and showed no failure as far as it ran"
+              .formatted(setting.setting()),
           listener);
       return Optional.empty();
     }
@@ -233,7 +208,7 @@ record ShortcutCheck(
   }
 
   private Optional<RunOutcome> ofFailure(
-      Strategy.Choice trial, RunOutcome seen, Setting setting, Running running)
+      Strategy.Choice trial, RunOutcome seen, SearchShortcut setting, Running running)
       throws TrialException {
     TrialPlan exact = setting.without(seen.plan());
     if (RunOutcome.unconfirmed(exact, trial.runner().apply(quick())).shows(seen.failure().get())
@@ -270,19 +245,5 @@ record ShortcutCheck(
   boolean shows(Scenario scenario, Failure failure) throws TrialException {
     return RunOutcome.unconfirmed(scenario.plan(), RunOutcome.Runner.of(scenario, quick()))
         .shows(failure);
-  }
-
-  private static TrialPlan exact(TrialPlan plan) {
-    return withMoreSteps(Shortcuts.without(plan));
-  }
-
-  static TrialPlan withMoreSteps(TrialPlan plan) {
-    long most = ProgramWorld.DEFAULT.steps();
-    return plan.environment().settings().get(WorldSettings.STEPS) instanceof Long steps
-            && steps < most
-        ? plan.with(
-            plan.environment()
-                .with(Map.of(WorldSettings.STEPS, Math.min(most, MORE_STEPS * steps))))
-        : plan;
   }
 }

@@ -2,8 +2,6 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Shortcut;
-import dev.ordeal.harness.environment.jvm.ImageJava;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -17,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
@@ -45,10 +44,10 @@ public final class Shortcuts {
 
   private final BitSet comparedMessages = new BitSet();
   private final List<String> notes = new ArrayList<>();
-  private Optional<SeedPath> newClassesSince = Optional.empty();
-  private boolean hasWorldShortcuts = true;
-  private boolean keepsDisks = true;
-  private boolean hostsJava = true;
+
+  /** The shortcuts that were turned off, each with the trial that showed why. */
+  private final Map<SearchShortcut, SeedPath> stopped = new EnumMap<>(SearchShortcut.class);
+
   private boolean hasPassedOnOwnJvms;
 
   /** The shortcuts that change how containers start, until a run has used them. */
@@ -101,79 +100,49 @@ public final class Shortcuts {
 
   /** Returns the space with the world's shortcuts off, if they were turned off. */
   public synchronized ExplorationSpace applyTo(ExplorationSpace space) {
-    ExplorationSpace rest =
-        keepsDisks ? space : space.withWorld(Map.of(ProgramWorld.KEPT_DISKS, false));
-    rest = hostsJava ? rest : rest.withWorld(ImageJava.TUNED.setting());
-    return hasWorldShortcuts ? rest : rest.withWorld(Map.of(WorldSettings.SHORTCUTS, false));
+    Map<String, Object> off = new TreeMap<>();
+    stopped.keySet().forEach(each -> off.putAll(each.off));
+    return space.withWorld(off);
   }
 
   /** Returns a view of a simulator that keeps classes, unless that was turned off. */
   public synchronized TrialSimulator applyTo(TrialSimulator simulator) {
-    return newClassesSince.isEmpty() ? simulator.keepingClasses() : simulator;
+    return newClassesSince().isEmpty() ? simulator.keepingClasses() : simulator;
   }
 
   synchronized TrialPlan applyTo(TrialPlan plan) {
-    TrialPlan rest = keepsDisks ? plan : FreshBoots.withKeptDisks(plan, false);
-    rest = hostsJava ? rest : JdkCheck.onOwnJvms(rest);
-    return hasWorldShortcuts ? rest : without(rest);
+    TrialPlan rest = plan;
+    for (SearchShortcut each : stopped.keySet()) {
+      rest = each.without(rest);
+    }
+    return rest;
   }
 
   /** Returns a scenario without the world's shortcuts, if its run had none. */
   public static Scenario asIn(RunOutcome run, Scenario scenario) {
-    return (Sample.hasWorldShortcuts(scenario.plan()) && !Sample.hasWorldShortcuts(run.plan()))
-            || (FreshBoots.hasKeptDisks(scenario.plan()) && !FreshBoots.hasKeptDisks(run.plan()))
-            || (JdkCheck.hosts(scenario.plan()) && !JdkCheck.hosts(run.plan()))
-        ? scenario.with(run.plan())
-        : scenario;
-  }
-
-  static TrialPlan without(TrialPlan plan) {
-    return plan.with(
-        plan.environment()
-            .with(Map.of(WorldSettings.SHORTCUTS, false, ProgramWorld.KEPT_DISKS, false)));
+    return SearchShortcut.allowedBy(run.plan())
+            .containsAll(SearchShortcut.allowedBy(scenario.plan()))
+        ? scenario
+        : scenario.with(run.plan());
   }
 
   /** Returns the trial whose two runs differed; all later ones load new classes. */
   synchronized Optional<SeedPath> newClassesSince() {
-    return newClassesSince;
+    return Optional.ofNullable(stopped.get(SearchShortcut.KEPT_CLASSES));
   }
 
-  synchronized void stopKeepingClasses(SeedPath path, SearchListener listener) {
-    if (newClassesSince.isEmpty()) {
-      newClassesSince = Optional.of(path);
-      isOutdated |= hasSamples;
-      note(path, "ran differently with kept classes, so the search loads new ones", listener);
+  synchronized void stop(SearchShortcut shortcut, SeedPath path, SearchListener listener) {
+    if (stopped.putIfAbsent(shortcut, path) == null) {
+      // A setting of the world puts in doubt what the probe has learned too.
+      isOutdated |= hasSamples || shortcut != SearchShortcut.KEPT_CLASSES;
+      note(path, shortcut.whyStopped, listener);
     }
   }
 
-  synchronized void stopWorldShortcuts(SeedPath path, SearchListener listener) {
-    if (hasWorldShortcuts) {
-      hasWorldShortcuts = false;
-      isOutdated = true; // What the probe has learned is in doubt too.
-      note(path, "had another verdict with shortcuts=true, so the search takes none", listener);
-    }
-  }
-
-  synchronized void stopKeepingDisks(SeedPath path, SearchListener listener) {
-    if (keepsDisks) {
-      keepsDisks = false;
-      isOutdated = true;
-      note(
-          path,
-          "had another verdict on kept disks, so the search boots each container afresh",
-          listener);
-    }
-  }
-
-  synchronized void stopHostingJava(SeedPath path, SearchListener listener) {
-    if (hostsJava) {
-      hostsJava = false;
-      isOutdated = true;
-      note(
-          path,
-          "had another verdict on JDK 25, so the search runs Java on the images' own JVMs",
-          listener);
-    }
+  /** Returns the probe if it is this trial and has failed, so that it need not run again. */
+  synchronized Optional<Sample> failedProbe(SeedPath path) {
+    return probe.filter(
+        run -> run.trial().path().equals(path) && run.outcome().failure().isPresent());
   }
 
   synchronized boolean hasPassedOnOwnJvms() {
@@ -204,17 +173,18 @@ public final class Shortcuts {
   /** Takes in a run that counts without a comparison of its own. */
   synchronized void add(Sample sample) {
     // Another thread may have turned a shortcut off during this run.
-    isOutdated |=
-        (sample.hasKeptClasses() && newClassesSince.isPresent())
-            || (sample.hasUsed(Shortcut.KEPT_DISKS) && !keepsDisks)
-            || (sample.hasUsed(Shortcut.HOSTED_JAVA) && !hostsJava)
-            || (sample.hasUsed(Shortcut.WORLD) && !hasWorldShortcuts);
+    isOutdated |= stopped.keySet().stream().anyMatch(sample::took);
     hasSamples |= !sample.used().isEmpty();
     SeedPath.Kind kind = sample.trial().path().kind();
     if (kind == SeedPath.Kind.PROBE) {
-      probe = Optional.of(sample).filter(Sample::isValid);
+      probe = Optional.of(sample);
     } else if (!sample.used().isEmpty()) {
       uncompared++;
+      hasPassedOnOwnJvms |=
+          kind == SeedPath.Kind.CELL
+              && sample.isValid()
+              && sample.hasUsed(Shortcut.TUNED_JAVA)
+              && !sample.hasUsed(Shortcut.HOSTED_JAVA);
       if (sample.isValid() && !hasPassedOnOwnJvms) {
         compared.remove(Shortcut.HOSTED_JAVA);
       }
@@ -222,7 +192,11 @@ public final class Shortcuts {
       // The probe has a far larger budget than a trial, so it stands in only for a long walk.
       Sample cheapest =
           probe
-              .filter(run -> kind == SeedPath.Kind.LONG && run.used().containsAll(sample.used()))
+              .filter(
+                  run ->
+                      kind == SeedPath.Kind.LONG
+                          && run.isValid()
+                          && run.used().containsAll(sample.used()))
               .orElse(sample);
       sample
           .used()

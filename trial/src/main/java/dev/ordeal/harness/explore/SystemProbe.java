@@ -92,7 +92,7 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
         path,
         runner.run(
             new Strategy.Choice(path, path.plan(space)),
-            seen -> seen.run().filter(run -> !run.course().steps().isEmpty()).isEmpty(),
+            seen -> !seen.hasSteps(),
             SearchListener.NONE));
   }
 
@@ -124,7 +124,8 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
   private static SearchRunner runner(
       ExplorationSpace space, TrialSimulator simulator, Shortcuts shortcuts) {
     return new SearchRunner(
-        new ShortcutCheck(shortcuts, simulator, space.world()::containsKey, any -> false));
+        new ShortcutCheck(shortcuts, simulator, space.world()::containsKey, any -> false),
+        new Confirmations(Durations.LONGEST));
   }
 
   static TrialPlan plan(ExplorationSpace space, long seed) {
@@ -156,6 +157,11 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
         .run()
         .filter(run -> !run.course().steps().isEmpty())
         .map(run -> SystemProfile.of(outcome.plan(), run));
+  }
+
+  /** Returns the space with what it has shown. */
+  public ExplorationSpace applyTo(ExplorationSpace space) {
+    return profile().map(learned -> learned.applyTo(space)).orElse(space);
   }
 
   /** Returns its own trial if that has failed, for the search to run first. */

@@ -39,12 +39,17 @@ final class NewErrors {
                 ErrorLines.quoted(same.get(0).text())
                     .map(
                         text ->
-                            "%s (%s%s)"
-                                .formatted(
-                                    text,
-                                    same.size() == 1 ? "once" : same.size() + " times",
-                                    before))
+                            "%s (%s%s)".formatted(text, often(same, fromNanos, toNanos), before))
                     .stream())
         .toList();
+  }
+
+  /** An error that has long ceased is less likely the cause. */
+  private static String often(List<Containers.LogEntry> same, long fromNanos, long toNanos) {
+    long last = same.get(same.size() - 1).nanos() - fromNanos;
+    return (same.size() == 1 ? "once" : same.size() + " times")
+        + (2 * last < toNanos - fromNanos
+            ? " in the first %s s".formatted(last / Watch.SECOND + 1)
+            : "");
   }
 }

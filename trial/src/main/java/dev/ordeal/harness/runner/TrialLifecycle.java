@@ -78,6 +78,8 @@ public final class TrialLifecycle {
   private final CountDownLatch tornDown = new CountDownLatch(1);
   private Runnable interruption = () -> {};
   private volatile boolean interrupted;
+  private boolean needsRepeat = true;
+  private Optional<Seen> judged = Optional.empty();
 
   TrialLifecycle(
       TrialPlan plan,
@@ -149,6 +151,19 @@ public final class TrialLifecycle {
     } catch (IOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
     }
+  }
+
+  /**
+   * The same for a failure that another run has shown. If no trace is expected, this run is the
+   * only one.
+   */
+  TrialResult runSecond(TrialSimulator simulator, Optional<Trace> expected) throws TrialException {
+    needsRepeat = expected.isPresent();
+    return run(simulator, expected);
+  }
+
+  Seen seen() {
+    return judged.orElseThrow();
   }
 
   /** Does a worker's part of the trial, in the directory that its caller has created. */
@@ -423,6 +438,7 @@ public final class TrialLifecycle {
 
   private TrialResult judge(RunDirectory run, Seen seen) throws TrialException, IOException {
 
+    judged = Optional.of(seen);
     Course course = seen.course().withConfirmedStalls(Liveness.of(plan.environment()));
     List<ObservedViolation> violations = new ArrayList<>(course.violations());
     violations.addAll(examine(run));
@@ -444,7 +460,9 @@ public final class TrialLifecycle {
     if (isInvalid && course.races().switches().isEmpty()) {
       RealCheck.ofFailure(plan, run, violations).ifPresent(remarks::add);
     }
-    if ((isInvalid || SimEnvironment.runsTwice(plan.environment())) && trace.isPresent()) {
+    if ((isInvalid || SimEnvironment.runsTwice(plan.environment()))
+        && needsRepeat
+        && trace.isPresent()) {
       listener.said("running it again, to see whether its seed repeats it");
       List<Call> operations = MessageStory.operations(verdict);
       SecondRun second = seen.again().run(operations.stream().map(Call::operation).toList());

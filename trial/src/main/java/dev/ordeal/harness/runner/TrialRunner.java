@@ -15,6 +15,7 @@ import dev.ordeal.harness.drive.Readiness;
 import dev.ordeal.harness.drive.Recorder;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.Stalls;
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
@@ -236,13 +237,20 @@ final class TrialRunner {
     scheduler.schedule(scheduler.now() + PROGRESS_NANOS, this::tick);
   }
 
+  private Optional<String> slowest() {
+    return deployment instanceof Containers containers ? containers.slowest() : Optional.empty();
+  }
+
   private Progress progress() {
     if (running.isEmpty()) {
-      return new Progress(startup.phase(), 0, 0, 0, 0, 0, List.of(), leaders);
+      return new Progress(slowest().orElse(startup.phase()), 0, 0, 0, 0, 0, List.of(), leaders);
     }
     Recorder recorder = running.get().recorder();
     return new Progress(
-        finalPhase.map(FinalPhase::phase).orElse("running"),
+        finalPhase
+            .map(FinalPhase::phase)
+            .or(() -> recorder.count(EventType.OK) == 0 ? slowest() : Optional.empty())
+            .orElse("running"),
         recorder.now(),
         recorder.count(EventType.INVOKE),
         recorder.count(EventType.OK),

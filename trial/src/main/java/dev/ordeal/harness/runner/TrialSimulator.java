@@ -19,10 +19,13 @@ import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.race.Switch;
+import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +34,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -217,34 +226,55 @@ public final class TrialSimulator implements AutoCloseable {
 
   /** The same, with a start on the date of this world. */
   public static Target withRoles(Target target, Map<String, Object> world) {
+    return withRoles(target, world, Durations.LONGEST);
+  }
+
+  /**
+   * The same, with a limit in real time.
+   *
+   * @throws SlowStartException if the start takes longer
+   */
+  public static Target withRoles(Target target, Map<String, Object> world, Duration limit) {
     return ComposeTarget.of(target)
         .map(
             compose ->
                 ServiceRoles.decide(
                     compose,
                     Optional.ofNullable(world.get(StartDate.SETTING)).map(Object::toString),
-                    each -> survey(each, world)))
+                    each -> survey(each, world, limit)))
         .orElse(target);
   }
 
-  private static List<ServiceState> survey(Target target, Map<String, Object> world) {
+  private static List<ServiceState> survey(
+      Target target, Map<String, Object> world, Duration limit) {
     TrialPlan plan =
         Trial.named("survey")
             .target(target)
             .on(new SimEnvironment().with(StartDate.setting(target, world)))
             .seed(1)
             .plan();
+    ExecutorService thread = Executors.newSingleThreadExecutor();
     try (TrialSimulator simulator = new TrialSimulator()) {
-      return simulator
-          .withWorker(
-              worker ->
-                  worker.call(
-                      new WorkerChannel.Survey(asText(plan)),
-                      WorkerChannel.Surveyed.class,
-                      TrialListener.NONE))
+      WorkerChannel.Survey request = new WorkerChannel.Survey(asText(plan));
+      return thread
+          .submit(
+              () ->
+                  simulator.withWorker(
+                      worker ->
+                          worker.call(request, WorkerChannel.Surveyed.class, TrialListener.NONE)))
+          .get(limit.toNanos(), TimeUnit.NANOSECONDS)
           .states();
-    } catch (TrialException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+    } catch (TimeoutException e) {
+      throw new SlowStartException(
+          "the services did not start within the time limit of %s: raise it, or use 'test --on docker'"
+              .formatted(Durations.text(limit)));
+    } catch (ExecutionException e) {
+      throw new IllegalArgumentException(e.getCause().getMessage(), e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalArgumentException("interrupted", e);
+    } finally {
+      thread.shutdownNow();
     }
   }
 
@@ -327,6 +357,47 @@ public final class TrialSimulator implements AutoCloseable {
       throws TrialException {
     Scripted trial = new Scripted(plan, TrialScript.of(plan));
     return storeAgain(trial, PlanReader.class, () -> json(plan), listener, earlier);
+  }
+
+  /** A stored run, and the same as a search sees it. */
+  public record StoredTrial(TrialResult result, SimulatedTrial trial) {}
+
+  /**
+   * Stores the second run of a trial of programs. A third follows only if it misses an expected
+   * trace.
+   */
+  public StoredTrial storeSecond(TrialPlan plan, Optional<Trace> expected, BitSet footprint)
+      throws TrialException {
+    AtomicLong begun = new AtomicLong();
+    TrialListener listener =
+        new TrialListener() {
+          @Override
+          public void began(long environmentNanos) {
+            begun.set(environmentNanos);
+          }
+        };
+    TrialLifecycle lifecycle =
+        new TrialLifecycle(
+            plan, TrialScript.of(plan), Optional.of(() -> asText(plan)), null, listener);
+    TrialResult result = lifecycle.runSecond(this, expected);
+    try {
+      History history = JsonlHistory.read(result.run().history());
+      long length = history.events().stream().mapToLong(Event::time).max().orElse(0);
+      TrialLifecycle.Seen seen = lifecycle.seen();
+      return new StoredTrial(
+          result,
+          new SimulatedTrial(
+              history,
+              result.violations(),
+              seen.trace().orElseThrow(),
+              footprint,
+              begun.get(),
+              begun.get() + length,
+              result.verdict(),
+              seen.course()));
+    } catch (IOException e) {
+      throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
+    }
   }
 
   private TrialResult store(

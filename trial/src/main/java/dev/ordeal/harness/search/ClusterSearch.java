@@ -4,7 +4,9 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.CoveragePlan;
@@ -76,6 +78,7 @@ public final class ClusterSearch {
   private final SearchProgress progress;
   private final RunDirectory directory;
   private final Deadline end;
+  private final SearchTimes times;
   private final List<String> triedEarlier;
   private final FailureList list = new FailureList();
   private final Shortcuts shortcuts = new Shortcuts();
@@ -108,6 +111,7 @@ public final class ClusterSearch {
               }
             });
     this.progress = progress;
+    times = new SearchTimes(progress.preparation());
     triedEarlier =
         plan.corpus().isEmpty() ? List.of() : new SeedFile(plan.corpus().get().path(), "").tried();
     directory = SearchRecord.createDirectory(plan.store(), plan.name());
@@ -179,6 +183,7 @@ public final class ClusterSearch {
     }
     changed();
     if (plan.known().isPresent()) {
+      times.enter(SearchTimes.Phase.KNOWN_SCENARIOS);
       progress.working("running the known scenarios");
       progress.say("running the scenarios in " + plan.known().get());
       new KnownFailures(plan, plan.known().get(), list, simulator, notes::add)
@@ -194,6 +199,7 @@ public final class ClusterSearch {
     Optional<SystemProbe> probe = Optional.empty();
     long begun = System.nanoTime();
     if (SystemProbe.fits(given)) {
+      times.enter(SearchTimes.Phase.PROBE);
       progress.working("probing");
       progress.say("probing " + given.target().name() + ", with each node out in turn");
       probe = SystemProbe.within(cutOff().left(), given, simulator, shortcuts);
@@ -201,16 +207,9 @@ public final class ClusterSearch {
         return search(earlier);
       }
     }
-    ExplorationSpace space =
-        probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
+    ExplorationSpace space = probe.map(done -> done.applyTo(given)).orElse(given);
     probe.ifPresent(done -> progress.learned(done, space));
-    probe
-        .flatMap(done -> done.outcome().failure())
-        .ifPresent(
-            failure ->
-                progress.say(
-                    "the probe may have found a failure (%s); it runs again as the first trial"
-                        .formatted(failure.name())));
+
     List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
     first.addAll(RecoveryStrategy.beforeWalks(space, plan.bounds().firstSeed()));
     plan.corpus().ifPresent(file -> first.addAll(file.share().apply(earlier)));
@@ -219,13 +218,8 @@ public final class ClusterSearch {
       corpus.alternate();
     }
     Optional<CoveragePlan> coverage =
-        space.isPlanned() ? Optional.of(corpus.plan(space)) : Optional.empty();
-    if (coverage.isPresent()) {
-      coverage.get().resume(triedEarlier, plan.shard(), plan.step());
-      probe.ifPresent(coverage.get()::learn);
-      probe.ifPresent(
-          done -> coverage.get().took(done.path(), Duration.ofNanos(System.nanoTime() - begun)));
-    }
+        corpus.planAfter(probe, Duration.ofNanos(System.nanoTime() - begun), space);
+    coverage.ifPresent(each -> each.resume(triedEarlier, plan.shard(), plan.step()));
     recovery =
         RecoveryStrategy.trials(space)
             .map(
@@ -247,7 +241,9 @@ public final class ClusterSearch {
         };
     progress.endsIn(plan.bounds().time().minusNanos(spentNanos));
     Explorer explorer = explorer(space, corpus, triage);
+    times.enter(SearchTimes.Phase.NEW_TRIALS);
     ExplorationProgress trials = explorer.run(tell);
+    times.repeated(explorer.timeOfRepeats());
     Optional<ComposeTarget> withJobs =
         recovery.flatMap(table -> plan.stack().orElseThrow().withNewJobs(table.jobs(), this::note));
     if (withJobs.isPresent()) {
@@ -288,9 +284,12 @@ public final class ClusterSearch {
     }
     plan.corpus().ifPresent(file -> progress.say(keep(file, space, earlier, corpus)));
     changed();
+    Deadline examination = hasBudget() ? end : end.atMost(plan.examinationLimit());
     if (!end.interrupted().getAsBoolean()) {
       progress.working("shrinking");
-      triage.settle(trials.findings(), end);
+      times.enter(SearchTimes.Phase.SHRINKING);
+      progress.endsIn(examination.left());
+      triage.settle(trials.findings(), hasBudget() ? end : examination.share(0.85));
     }
     if (plan.known().isPresent()) {
       long left =
@@ -301,6 +300,11 @@ public final class ClusterSearch {
             Phrases.count(left, "failed trial")
                 + " looked like a listed failure, and there was no time to make sure.");
       }
+    }
+    if (!hasBudget()) {
+      progress.working("comparing each failure with runs that pass, for its report");
+      times.enter(SearchTimes.Phase.EXPLAINING);
+      triage.explain(examination);
     }
     if (space.isOfJavaPrograms()
         && space.target().upgraded().isPresent()
@@ -334,6 +338,7 @@ public final class ClusterSearch {
     List<Signature> known = list.known();
     Explorer explorer =
         new Explorer(space, bounds, corpus, simulator)
+            .confirmingInHalfOfTheTime()
             .endingWithin(limit.withOvertimeOf(given.time()).left())
             .taking(
                 shortcuts,
@@ -372,6 +377,18 @@ public final class ClusterSearch {
                   }
 
                   @Override
+                  public void suspected(SeedPath path, RunOutcome suspect) {
+                    triage.suspected(path, suspect);
+                  }
+
+                  @Override
+                  public Optional<Repeat> repeat(
+                      SeedPath path, RunOutcome suspect, TrialPlan exact, Optional<Trace> trace)
+                      throws TrialException {
+                    return triage.repeat(path, suspect, exact, trace);
+                  }
+
+                  @Override
                   public boolean isKnown(RunOutcome failed) {
                     return (plan.stack().isPresent() && failedStart.excuses(failed))
                         || known.stream().anyMatch(triage.signature(failed)::mayBe);
@@ -385,6 +402,7 @@ public final class ClusterSearch {
 
                   @Override
                   public void ended(SeedPath path, RunOutcome outcome) {
+                    triage.ended(path, outcome);
                     outcome.run().ifPresent(counts::add);
                     plan.stack()
                         .ifPresent(
@@ -466,7 +484,8 @@ public final class ClusterSearch {
                     .toList(),
                 recovery.map(table -> table.table().cells()).orElse(List.of()),
                 plan.subject(),
-                counts.connections()),
+                counts.connections(),
+                times.phases()),
             directory);
     page.write();
     progress.saved(page);

@@ -264,11 +264,15 @@ final class DockerSearch {
       ended = DockerTrial.run(scenario, new Telling());
     }
     if (ended.result().outcome() == Outcome.UNCLEAR && !end.hasPassed()) {
-progress.say(name(cell) + ": no restart helped; repeating it with no test near the fault");
-Scenario quiet = scenario("explore", trials.undisturbedSteps(cell, recoveryLimit()));
-DockerTrial.Ended again = DockerTrial.run(quiet, new Telling());
-if (again.failure().isPresent()) { scenario = quiet; ended = again; } }
-RecoveryResult result = ended.result();
+      progress.say(name(cell) + ": no restart helped; repeating it with no test near the fault");
+      Scenario quiet = scenario("explore", trials.undisturbedSteps(cell, recoveryLimit()));
+      DockerTrial.Ended again = DockerTrial.run(quiet, new Telling());
+      if (again.failure().isPresent()) {
+        scenario = quiet;
+        ended = again;
+      }
+    }
+    RecoveryResult result = ended.result();
     if (result.outcome().isUnfit()) {
       cannotJudge(cell, ended);
     } else if (contradicts(ended, suspicion)) {
@@ -303,15 +307,14 @@ RecoveryResult result = ended.result();
   private boolean contradicts(DockerTrial.Ended again, Optional<DockerTrial.Ended> suspicion) {
     return suspicion.isPresent()
         && again.result().outcome().isPass()
-        && again.result().millis()
-            < recoveryLimit()
-                .plus(Baseline.SLACK)
-                .toMillis();
+        && again.result().millis() < recoveryLimit().plus(Baseline.SLACK).toMillis();
   }
 
-  private Duration recoveryLimit() { return plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT); }
+  private Duration recoveryLimit() {
+    return plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT);
+  }
 
-private void noteUnclear(Cell cell, DockerTrial.Ended ended) {
+  private void noteUnclear(Cell cell, DockerTrial.Ended ended) {
     notes.add(
         "This repeats the unclear trial of %s: %s%s"
             .formatted(
@@ -391,6 +394,7 @@ private void noteUnclear(Cell cell, DockerTrial.Ended ended) {
                 List.copyOf(notes),
                 tally.table().cells(),
                 plan.subject() + " on Docker",
+                List.of(),
                 List.of()),
             directory);
     page.write();

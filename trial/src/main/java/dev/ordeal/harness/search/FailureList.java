@@ -1,16 +1,20 @@
 package dev.ordeal.harness.search;
 
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.ScenarioNeeds;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.report.secret.Secrets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The distinct failures of a search, and its failed trials. Thread-safe. */
@@ -28,6 +32,35 @@ final class FailureList {
 
   synchronized void describe(Path run, List<Diagnosis> seen) {
     diagnoses.put(run.getFileName(), seen);
+  }
+
+  private final Map<SeedPath, FailureEntry> suspects = new LinkedHashMap<>();
+
+  /** Lists a suspect, and returns it unless its like is listed already. */
+  synchronized Optional<FailureEntry> suspect(
+      SeedPath path, Failure failure, List<Diagnosis> seen, String command) {
+    FailureEntry entry =
+        new FailureEntry(
+            State.SUSPECTED,
+            failure.name(),
+            Secrets.masked(failure.expectation()),
+            Secrets.masked(failure.words()),
+            "",
+            1,
+            "",
+            "",
+            "",
+            Secrets.masked(command),
+            seen);
+    boolean isFirst =
+        suspects.values().stream()
+            .noneMatch(each -> each.expectation().equals(entry.expectation()));
+    suspects.put(path, entry);
+    return isFirst ? Optional.of(entry) : Optional.empty();
+  }
+
+  synchronized void dropSuspect(SeedPath path) {
+    suspects.remove(path);
   }
 
   /** Adds a failure, or replaces the one with its file. */
@@ -61,15 +94,27 @@ final class FailureList {
   }
 
   synchronized List<FailureEntry> entries(SearchPlan plan, RunDirectory search) {
-    return listed.values().stream()
-        .map(
+    List<FailureEntry> all = new ArrayList<>();
+    listed
+        .values()
+        .forEach(
             each ->
-                each.entry(
-                    plan,
-                    search,
-                    each.failing().map(this::trialsLike).orElse(0L),
-                    each.run().map(Path::getFileName).map(diagnoses::get).orElse(List.of())))
-        .toList();
+                all.add(
+                    each.entry(
+                        plan,
+                        search,
+                        each.failing().map(this::trialsLike).orElse(0L),
+                        each.run().map(Path::getFileName).map(diagnoses::get).orElse(List.of()))));
+    for (FailureEntry suspect : suspects.values()) {
+      if (all.stream()
+          .noneMatch(
+              each ->
+                  (each.state().failsBuild() || each.state() == State.SUSPECTED)
+                      && each.expectation().equals(suspect.expectation()))) {
+        all.add(suspect);
+      }
+    }
+    return all;
   }
 
   private long trialsLike(Signature failure) {

@@ -134,6 +134,14 @@ public record SearchPlan(
     return Collections.max(List.of(least, search.dividedBy(5).truncatedTo(ChronoUnit.SECONDS)));
   }
 
+  /**
+   * Returns the time that all failures share for shrinking and explaining, unless the search has a
+   * budget.
+   */
+  public Duration examinationLimit() {
+    return shrinkLimit(bounds.time(), false).multipliedBy(2);
+  }
+
   Duration shrinkLimit(Finding finding) {
     return shrinkLimit(
         bounds.time(), space.target().simulated().isEmpty() && !finding.path().walks());

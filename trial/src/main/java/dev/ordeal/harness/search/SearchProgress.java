@@ -10,6 +10,7 @@ import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.RecoveryCell;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +29,19 @@ public interface SearchProgress {
   /** Hears how long the present work should go on. */
   default void endsIn(Duration time) {}
 
-  /** Called in place of {@link #seen} for a failure that the last lines will describe. */
-  default void diagnosed(Diagnosis diagnosis) {}
+  /** Returns how long the caller has prepared the search. */
+  default Duration preparation() {
+    return Duration.ZERO;
+  }
+
+  /** Called when one run has shown a failure that needs a second. */
+  default void suspected(FailureEntry suspect) {
+    say(
+        "suspected: "
+            + suspect.diagnoses().stream().map(Diagnosis::title).findFirst().orElse(suspect.words())
+            + "\nagain:  "
+            + suspect.command());
+  }
 
   default void learned(SystemProbe probe, ExplorationSpace space) {}
 

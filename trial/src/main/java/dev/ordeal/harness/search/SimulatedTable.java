@@ -20,7 +20,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,7 +31,7 @@ import java.util.TreeSet;
 final class SimulatedTable {
   private final RecoveryTally tally;
   private final RunDirectory directory;
-  private final List<String> notes = new ArrayList<>();
+  private final Map<RecoveryCell, String> notes = new LinkedHashMap<>();
   private final Set<String> jobs = new TreeSet<>();
   private final boolean hasTests;
 
@@ -81,7 +83,8 @@ final class SimulatedTable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    notes.add(
+    notes.put(
+        cell,
         "This repeats the unclear trial of %s, %s: %s"
             .formatted(cell.service(), cell.fault(), Shell.ordeal("replay", file)));
   }
@@ -101,9 +104,19 @@ final class SimulatedTable {
 
   /** Returns the notes of a search that has ended, and whose trials took this long. */
   synchronized List<String> notes(ComposeTarget target, Duration took) {
-    List<String> all = new ArrayList<>(notes);
+    List<String> all = new ArrayList<>();
+    notes.forEach(
+        (cell, note) -> {
+          if (table().cell(cell.service(), cell.fault()).orElseThrow().state() == cell.state()) {
+            all.add(note);
+          }
+        });
     target.suite().map(TestSuite::note).ifPresent(all::add);
-    if (unfit().isEmpty()) {
+    if (unfit().isEmpty()
+        && table().cells().stream()
+            .noneMatch(
+                cell ->
+                    cell.state().isFailure() || cell.state() == RecoveryCell.State.NO_VERDICT)) {
       table().shortfall(took).ifPresent(all::add);
     }
     return all;

@@ -19,10 +19,12 @@ import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.stdio.StdioTarget;
 import dev.ordeal.workload.TransactionWorkloads;
+import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.Nearest;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,7 +127,7 @@ public record SpaceOptions(
    * @throws IllegalArgumentException with one line, if a name or value is invalid
    */
   public ExplorationSpace space(Registry registry, UnaryOperator<ExplorationSpace> settings) {
-    return space(registry, Optional.empty(), Map.of(), settings);
+    return space(registry, Optional.empty(), Map.of(), Durations.LONGEST, settings);
   }
 
   /**
@@ -136,6 +138,7 @@ public record SpaceOptions(
       Registry registry,
       Optional<String> date,
       Map<String, String> given,
+      Duration startLimit,
       UnaryOperator<ExplorationSpace> settings) {
     Target system = system(registry);
     if (SimEnvironment.runsJavaPrograms(system)) {
@@ -162,7 +165,8 @@ public record SpaceOptions(
                     TrialSimulator.withRoles(
                         judged,
                         date.map(day -> Map.<String, Object>of(StartDate.SETTING, day))
-                            .orElse(Map.of())));
+                            .orElse(Map.of()),
+                        startLimit));
     String name =
         workload.orElseGet(() -> ExplorationSpace.usualWorkload(clean, plant.orElse(null)));
     ExplorationSpace usual =

@@ -1,7 +1,11 @@
 package dev.ordeal.harness.search;
 
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.drive.Doubt;
+import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
@@ -20,6 +24,7 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioNeeds;
 import dev.ordeal.harness.scenario.ScenarioVariants;
 import dev.ordeal.harness.scenario.Shrinker;
+import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.search.FailureEntry.State;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Durations;
@@ -56,6 +61,8 @@ final class Triage implements SearchListener {
   /** A look-alike that stays doubtful is new, so the end of the budget must not decide that. */
   private static final Duration LEAST_TO_SETTLE = Duration.ofSeconds(100);
 
+  private static final Duration EXPLAIN_LIMIT = Duration.ofSeconds(20);
+
   private final SearchPlan plan;
   private final ExplorationSpace space;
   private final FailureStore store;
@@ -69,6 +76,7 @@ final class Triage implements SearchListener {
   /** The scenario files of the failures that are listed as new, but not shrunk yet. */
   private final Map<SeedPath, Path> unsettled = new ConcurrentHashMap<>();
 
+  private final Map<SeedPath, Repeat> repeats = new ConcurrentHashMap<>();
   private final Set<SeedPath> examined = new HashSet<>();
   private final Map<Finding, FailureStore.Kept> fresh = new LinkedHashMap<>();
 
@@ -106,32 +114,70 @@ final class Triage implements SearchListener {
     progress.say("seed " + path + ": " + words);
   }
 
+  @Override
+  public void suspected(SeedPath path, RunOutcome suspect) {
+    list.suspect(path, suspect.failure().orElseThrow(), suspect.diagnoses(), store.command(path))
+        .ifPresent(progress::suspected);
+    changed.run();
+  }
+
+  @Override
+  public Optional<Repeat> repeat(
+      SeedPath path, RunOutcome suspect, TrialPlan exact, Optional<Trace> trace)
+      throws TrialException {
+    try {
+      repeats.put(path, store.repeat(path, suspect, exact, trace, simulator));
+    } catch (TrialException e) {
+      if (e.kind() == TrialException.Kind.INTERRUPTED) {
+        throw e;
+      }
+      return Optional.empty(); // The runs that follow show why.
+    }
+    return Optional.of(repeats.get(path));
+  }
+
+  @Override
+  public void ended(SeedPath path, RunOutcome outcome) {
+    repeats.remove(path);
+    if (outcome.run().stream()
+        .flatMap(run -> run.course().typedDoubts().stream())
+        .noneMatch(doubt -> doubt.kind() == Doubt.Kind.STALL_NOT_AWAITED)) {
+      list.dropSuspect(path);
+    }
+  }
+
   /** Lists a failure as new at once, so that a killed search has it. */
   @Override
   public Optional<TrialResult> seen(SeedPath path, RunOutcome failed) throws TrialException {
+    Consumer<Path> listing =
+        directory -> {
+          forget(path);
+          list.dropSuspect(path);
+          unsettled.put(path, directory.resolve(FailureStore.SCENARIO));
+          list.describe(directory, failed.diagnoses());
+          listAsNew(
+              path,
+              signature(failed),
+              directory,
+              RecoveryStrategy.isMinimal(space, path) ? "" : " Shrinking has not ended.");
+          if (failed.diagnoses().isEmpty()) {
+            progress.seen(
+                failed.failure().orElseThrow(),
+                space.drawnSettings(failed.plan()),
+                directory,
+                store.command(path));
+          }
+        };
     Optional<TrialResult> result =
-        store.store(
-            path,
-            failed,
-            // The failure has already been repeated with new classes.
-            shortcuts.applyTo(simulator),
-            directory -> {
-              forget(path);
-              unsettled.put(path, directory.resolve(FailureStore.SCENARIO));
-              list.describe(directory, failed.diagnoses());
-              boolean isCell = RecoveryStrategy.isMinimal(space, path);
-              listAsNew(
-                  path, signature(failed), directory, isCell ? "" : " Shrinking has not ended.");
-              if (failed.diagnoses().isEmpty()) {
-                progress.seen(
-                    failed.failure().orElseThrow(),
-                    space.drawnSettings(failed.plan()),
-                    directory,
-                    store.command(path));
-              } else if (!isCell) {
-                failed.diagnoses().forEach(progress::diagnosed);
-              }
-            });
+        Optional.ofNullable(repeats.get(path))
+            .filter(second -> second.outcome().equals(failed))
+            .map(Repeat::stored);
+    if (result.isPresent()) {
+      listing.accept(result.get().run().path());
+    } else {
+      // The failure has already been repeated with new classes.
+      result = store.store(path, failed, shortcuts.applyTo(simulator), listing);
+    }
     result.stream()
         .flatMap(stored -> suspicionsOfSimulator(stored, failed))
         .forEach(remark -> notes.accept("seed " + path + ": " + remark));
@@ -190,7 +236,7 @@ final class Triage implements SearchListener {
         each ->
             deadline.interrupted().getAsBoolean()
                 ? Duration.ZERO
-                : Collections.min(List.of(share, plan.shrinkLimit(each)));
+                : Collections.min(List.of(share, deadline.left(), plan.shrinkLimit(each)));
     for (Finding each : findings) {
       if (RecoveryStrategy.isMinimal(space, each.path())) {
         continue;
@@ -267,7 +313,9 @@ final class Triage implements SearchListener {
     progress.shrunk(finding, kept, space, store.command(path));
     withoutUpgrade.ifPresent(progress::say);
     Recheck around =
-        plan.rechecks(deadline.atMost(most), simulator).toSave(shrunk.scenario().failingAtStall());
+        plan.rechecks(deadline.atMost(most), simulator)
+            .cutOffAt(deadline.atLeast(Duration.ofSeconds(1)))
+            .toSave(shrunk.scenario().failingAtStall());
     if (!around.same().isEmpty()) {
       ScenarioFile.save(directory.resolve(FailureStore.SCENARIO), around);
       if (around.same().size() <= Recheck.FAILURES && around.runs() < Recheck.RUNS) {
@@ -275,6 +323,36 @@ final class Triage implements SearchListener {
             "there was time for too few runs to show a fix later: first give the scenario to recheck --save");
       }
     }
+  }
+
+  /**
+   * Adds suspects to the reports of shrunk failures. An error is only noted, since a failure counts
+   * without them.
+   */
+  void explain(Deadline deadline) {
+    fresh.forEach(
+        (finding, kept) -> {
+          Optional<Shrinker.Shrunk> shrunk =
+              kept.shrunk()
+                  .filter(
+                      each ->
+                          each.scenario().length() <= Explainer.LINES_MAX
+                              && each.outcome().run().isPresent()
+                              && each.outcome().diagnoses().isEmpty());
+          if (shrunk.isPresent()
+              && !deadline.hasPassed()
+              && !RecoveryStrategy.isMinimal(space, finding.path())) {
+            try {
+              new Explainer(
+                      RunDirectory.open(kept.directory()),
+                      shrunk.get().scenario().failingAtStall(),
+                      simulator)
+                  .explainShrunk(deadline.atMost(EXPLAIN_LIMIT).left());
+            } catch (TrialException | IOException e) {
+              notes.accept("no suspects for " + kept.directory() + ": " + e.getMessage());
+            }
+          }
+        });
   }
 
   private List<Signature> settled() {

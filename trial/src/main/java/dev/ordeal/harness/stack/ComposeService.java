@@ -93,6 +93,10 @@ public record ComposeService(String name, JsonNode keys) {
         : Duration.ofSeconds(10);
   }
 
+  public boolean limitsMemory() {
+    return keys.has("mem_limit") || keys.at("/deploy/resources/limits").has("memory");
+  }
+
   public boolean hasOwnNetwork() {
     return !text("network_mode").orElse("").matches("host|none|(service|container):.*");
   }

@@ -1,8 +1,5 @@
 package dev.ordeal.harness.target;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.target.request.SentRequests;
@@ -11,10 +8,6 @@ import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
 
@@ -30,9 +23,6 @@ public final class JsonHttp implements AutoCloseable {
   private final JsonMapper json = JsonMapper.builder().build();
   private final HostPort server;
   private final SentRequests sent = new SentRequests();
-
-  /** Created at the first POST, because it starts a thread; null until then. */
-  private HttpClient http;
 
   /** Prepares a client; connects at the first request. */
   public JsonHttp(HostPort server) {
@@ -61,53 +51,31 @@ public final class JsonHttp implements AutoCloseable {
    */
   public JsonNode post(String path, Object body)
       throws IOException, RefusedException, InterruptedException {
-    HttpRequest.BodyPublisher bytes =
-        HttpRequest.BodyPublishers.ofByteArray(json.writeValueAsBytes(body));
-    HttpRequest request =
-        HttpRequest.newBuilder(uri(path))
-            .timeout(ANSWER)
-            .header("Content-Type", "application/json")
-            .POST(bytes)
-            .build();
-    return send(() -> exchange(request));
-  }
-
-  private synchronized HttpClient http() {
-    if (http == null) {
-      http =
-          HttpClient.newBuilder()
-              .version(HttpClient.Version.HTTP_1_1)
-              .connectTimeout(CONNECT)
-              .build();
-    }
-    return http;
+    String text = json.writeValueAsString(body);
+    return send(
+        () ->
+            SingleRequest.to(
+                uri(path),
+                "POST",
+                Map.of("Content-Type", "application/json"),
+                text,
+                CONNECT,
+                ANSWER));
   }
 
   private URI uri(String path) {
     return URI.create("http://" + server + path);
   }
 
-  private SingleRequest.Answer exchange(HttpRequest request)
-      throws IOException, InterruptedException {
-    // The request's own limit ends with the headers of the answer.
-    long deadline = System.nanoTime() + ANSWER.toNanos();
-    HttpResponse<String> response = http().send(request, headers -> textUntil(deadline));
-    return new SingleRequest.Answer(response.statusCode(), Map.of(), response.body());
-  }
-
-  @SuppressWarnings("FutureReturnValueIgnored") // orTimeout returns the future that it changes.
-  private static HttpResponse.BodySubscriber<String> textUntil(long deadline) {
-    HttpResponse.BodySubscriber<String> text = HttpResponse.BodySubscribers.ofString(UTF_8);
-    text.getBody().toCompletableFuture().orTimeout(deadline - System.nanoTime(), NANOSECONDS);
-    return text;
-  }
-
   private interface Exchange {
-    SingleRequest.Answer run() throws IOException, InterruptedException;
+    SingleRequest.Answer run() throws IOException;
   }
 
   private JsonNode send(Exchange exchange)
       throws IOException, RefusedException, InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
     boolean connected = true;
     try {
       SingleRequest.Answer answer = exchange.run();
@@ -115,7 +83,7 @@ public final class JsonHttp implements AutoCloseable {
         throw new IOException("HTTP status " + answer.status() + ": " + answer.body());
       }
       return json.readTree(answer.body());
-    } catch (ConnectException | HttpConnectTimeoutException e) {
+    } catch (ConnectException e) {
       connected = false;
       if (sent.any()) {
         throw new IOException("cannot connect to " + server + " after an earlier request", e);
@@ -128,18 +96,7 @@ public final class JsonHttp implements AutoCloseable {
     }
   }
 
-  /** Does not wait: a request ends within three seconds, and the connection after it. */
+  /** Does nothing, since each request closes its connection. */
   @Override
-  public synchronized void close() {
-    // An HttpClient can be shut down since Java 21. In a simulation, garbage collection would
-    // never end its thread.
-    if (http instanceof AutoCloseable) {
-      try {
-        HttpClient.class.getMethod("shutdown").invoke(http);
-      } catch (ReflectiveOperationException e) {
-        throw new LinkageError("an HttpClient that can be closed can be shut down", e);
-      }
-    }
-    http = null;
-  }
+  public void close() {}
 }

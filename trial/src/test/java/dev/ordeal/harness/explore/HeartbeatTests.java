@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class HeartbeatTests {
   @Test
-  void ten_quiet_seconds_bring_a_line_about_the_present_work() {
+  void thirty_quiet_seconds_bring_a_line_about_the_present_work() {
     List<String> lines = new ArrayList<>();
     AtomicLong seconds = new AtomicLong();
     try (Heartbeat heartbeat =
@@ -17,11 +17,11 @@ class HeartbeatTests {
       seconds.set(5);
       heartbeat.postpone();
       heartbeat.setStatus("still shrinking");
-      while (seconds.incrementAndGet() < 30) {
+      while (seconds.incrementAndGet() < 70) {
         heartbeat.printIfQuiet();
       }
     }
 
-    assertThat(lines).containsExactly("after 15 s: still shrinking", "after 25 s: still shrinking");
+    assertThat(lines).containsExactly("after 35 s: still shrinking", "after 65 s: still shrinking");
   }
 }

@@ -16,7 +16,7 @@ class RecoveryTrialsTests {
           new ServicesTarget.Service("web", List.of("n1"), false, true, false, List.of(), Set.of()),
           new ServicesTarget.Service("db", List.of("n2"), false, true, false, List.of(), Set.of()));
 
-  private static List<String> lines(int number, boolean hasClients) {
+  private static List<String> lines(int number) {
     RecoveryTrials trials =
         new RecoveryTrials(
             SERVICES,
@@ -24,26 +24,29 @@ class RecoveryTrialsTests {
                 .flatMap(
                     fault -> SERVICES.stream().map(each -> new RecoveryTrials.Cell(each, fault)))
                 .toList());
-    return ((ProbeSteps) trials.afterWrites(number, List.of("n1"), hasClients))
+    return ((ProbeSteps) trials.amidRequests(number, List.of("n1")))
         .steps().stream().map(StepText::of).toList();
   }
 
   @Test
   void a_first_trial_only_kills_its_service() {
-    assertThat(lines(1, true))
+    assertThat(lines(1))
         .filteredOn(line -> line.endsWith("n2"))
         .containsExactly("kill n2", "back n2");
   }
 
   @Test
-  void a_later_trial_has_the_other_faults_and_leaves_the_other_services_running() {
-    assertThat(lines(3, false))
-        .contains("restart n2", "move n2", "cut n2", "fail-dns n2")
-        .doesNotContain("kill n1", "run tests");
+  void a_request_takes_the_place_of_the_tests_in_a_long_fault() {
+    assertThat(lines(5))
+        .containsSubsequence("write n1", "kill n2", "send write n1", "back n2")
+        .doesNotContain("run tests");
   }
 
   @Test
-  void clients_keep_the_addresses_of_their_nodes() {
-    assertThat(lines(2, true)).contains("restart n1").doesNotContain("move n1");
+  void each_line_of_each_column_is_read_as_it_is_written() {
+    for (int number = 0; number < 2 * ServiceFault.values().length; number++) {
+      assertThat(lines(number))
+          .allMatch(line -> StepText.of(StepText.read(line, List.of("n1", "n2"))).equals(line));
+    }
   }
 }

@@ -12,9 +12,12 @@ import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -164,5 +167,22 @@ class JsonHttpTests {
 
   private static String ask(JsonHttp http, boolean get, String path) throws Exception {
     return (get ? http.get(path) : http.post(path, 1)).toString();
+  }
+
+  @Test
+  void an_error_with_trailers_is_quoted() throws Exception {
+    try (ServerSocket etcd = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        JsonHttp http = new JsonHttp(new HostPort("127.0.0.1", etcd.getLocalPort()))) {
+      FutureTask<Object> request = new FutureTask<>(() -> http.post("/", Map.of()));
+      new Thread(request).start();
+      try (java.net.Socket client = etcd.accept()) {
+        client
+            .getOutputStream()
+            .write(
+                "HTTP/1.1 503 No\r\nTransfer-Encoding: chunked\r\n\r\n9\r\nno leader\r\n0\r\nGrpc-Trailer-Content-Type: application/grpc\r\n\r\n"
+                    .getBytes(UTF_8));
+        assertThatThrownBy(request::get).hasMessageContaining("503: no leader");
+      }
+    }
   }
 }

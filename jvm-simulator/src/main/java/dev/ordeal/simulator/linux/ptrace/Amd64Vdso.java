@@ -69,8 +69,15 @@ final class Amd64Vdso {
         "b818000000", // mov eax, sched_yield
         "0f05", // syscall
         "498300" + HexFormat.of().toHexDigits((byte) nanos), // add qword [r8], nanos
+        "49817808" + number(SharedPages.LEFT_WHEN_SLOW), // cmp qword [r8+8], left when slow
+        "7f07", // jg over the next
+        "498100" + number(SharedPages.SLOW_LOOK_NANOS), // add qword [r8], slow nanos
         "498b00", // mov rax, [r8]
         "31d2", // xor edx, edx
         "b900ca9a3b"); // mov ecx, 1000000000
+  }
+
+  private static String number(int value) {
+    return HexFormat.of().toHexDigits(Integer.reverseBytes(value));
   }
 }

@@ -107,6 +107,12 @@ final class RecoveryEvidence {
     if (result.outcome().isPass() && forbidsDowntime) {
       stops.lackOfRequests().ifPresent(caveats::add);
     }
+    if (result.outcome().isPass() && rule.isPresent()) {
+      caveats.addAll(
+          containers.caveats(
+              trial.nemesis().changedAtNanos() - trial.nemesis().firstChangeSince(soundNanos)
+                  >= LASTING_NANOS));
+    }
     RecoveryResult.Details details =
         new RecoveryResult.Details(
             stops.brief(),

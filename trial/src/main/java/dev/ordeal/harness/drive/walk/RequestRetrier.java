@@ -227,7 +227,9 @@ final class RequestRetrier {
       }
       if (waited() > SLOW_NANOS) {
         faults.fast(() -> {});
-        pause = RESTART_NANOS;
+        // The wait for a late recovery is long, and each request gives the nodes work.
+        pause =
+            waited() > trial.liveness().patienceNanos() && isPromised ? SLOW_NANOS : RESTART_NANOS;
       }
       scheduler.schedule(scheduler.now() + pause, this::ask);
     }

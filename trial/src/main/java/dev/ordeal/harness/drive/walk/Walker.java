@@ -254,7 +254,16 @@ public final class Walker implements Walk.Position {
     } else if (step instanceof WalkStep.Move) {
       each(step.nodes(), faults::move, then);
     } else if (step instanceof WalkStep.Recreate) {
-      each(step.nodes(), (node, rest) -> faults.recreate(node, this::noteDiscarded, rest), then);
+      each(
+          ServicesTarget.withRestarted(trial.target(), step.nodes()),
+          (node, rest) -> {
+            if (step.nodes().contains(node)) {
+              faults.recreate(node, this::noteDiscarded, rest);
+            } else {
+              faults.whileStopped(node, Runnable::run, rest);
+            }
+          },
+          then);
     } else if (step instanceof WalkStep.FailDns) {
       each(step.nodes(), faults::failDns, then);
     } else if (step instanceof WalkStep.Write) {

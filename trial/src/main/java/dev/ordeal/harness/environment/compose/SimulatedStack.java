@@ -113,7 +113,7 @@ public final class SimulatedStack {
     return images.digests().keySet().stream().map(images::of).toList();
   }
 
-  CachedImage image(String service) {
+  public CachedImage image(String service) {
     return images.of(service);
   }
 

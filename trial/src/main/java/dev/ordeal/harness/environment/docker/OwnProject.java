@@ -113,7 +113,7 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     Map<String, String> labels =
         Map.of(ComposeProject.PROJECT, name, ComposeProject.SERVICE, service);
     while (!client.listContainersCmd().withLabelFilter(labels).exec().isEmpty()) {
-      progress.at("waiting for a job to end", service);
+      progress.at(service + " is running", "");
       if (System.nanoTime() > deadline) {
         throw new EnvironmentException(
             "service %s was taken for a job, but still runs after %d s: if it is a server, name it in --services"

@@ -135,6 +135,18 @@ final class ComposeUp {
     return new HostPort(address.getAddress().getHostAddress(), address.getPort());
   }
 
+  ServiceCosts costs() {
+    return new ServiceCosts(replicas, machines);
+  }
+
+  Optional<String> slowest() {
+    return target.layout().jobs().stream()
+        .filter(job -> containers(job).stream().anyMatch(JvmMachine::runs))
+        .findFirst()
+        .map(job -> job + " is running")
+        .or(costs()::slowest);
+  }
+
   List<Connection> connections() {
     List<Connection> all = new ArrayList<>();
     for (String host : replicas.keySet()) {

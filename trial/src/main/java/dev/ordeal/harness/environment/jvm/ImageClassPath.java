@@ -59,7 +59,8 @@ final class ImageClassPath {
         command.options(),
         command.assertions(),
         start.defaults(command),
-        command.properties());
+        command.properties(),
+        start.security());
   }
 
   private JavaFiles.Found find(Path path) throws IOException {

@@ -60,14 +60,30 @@ public enum ImageJava {
         .map(compose -> compose.simulation().images())
         .orElseGet(() -> NodeImages.decide(target).stream().toList())
         .stream()
-        .map(CachedImage::files)
-        .anyMatch(
-            image ->
-                HAS_JAVA.computeIfAbsent(
-                    image.root(),
-                    any ->
-                        image.attributes().keySet().stream()
-                            .anyMatch(path -> path.endsWith("/bin/java"))));
+        .anyMatch(ImageJava::hasJava);
+  }
+
+  /** Returns whether a service with Java may use another one: it depends on that, or on none. */
+  public static boolean needs(Target target, String service) {
+    ComposeTarget compose = ComposeTarget.of(target).orElseThrow();
+    return compose.stack().services().stream()
+        .filter(
+            each ->
+                !each.name().equals(service)
+                    && !compose.stack().tests().contains(each.name())
+                    && !compose.jobs().contains(each.name())
+                    && (each.dependsOn(service)
+                        || (each.dependencies().isEmpty()
+                            && !compose.stack().needing(each.name()).contains(service))))
+        .anyMatch(each -> hasJava(compose.simulation().image(each.name())));
+  }
+
+  private static boolean hasJava(CachedImage image) {
+    return HAS_JAVA.computeIfAbsent(
+        image.files().root(),
+        any ->
+            image.files().attributes().keySet().stream()
+                .anyMatch(path -> path.endsWith("/bin/java")));
   }
 
   @Override

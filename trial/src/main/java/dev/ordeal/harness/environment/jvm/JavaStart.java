@@ -6,11 +6,13 @@ import dev.ordeal.simulator.linux.AccountFile;
 import dev.ordeal.simulator.linux.JavaFiles;
 import dev.ordeal.simulator.linux.JavaProcess;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +39,7 @@ record JavaStart(JavaProcess process, Path home, Path folder, Optional<String> v
   private static final Pattern UNFIT =
       Pattern.compile(
           "--(enable-preview|limit-modules|add-modules=.*incubator).*|-Xbootclasspath.*|-XX:(Flags|VMOptionsFile)=.*"
-              + "|-D(java.(security.(manager(?!=(dis)?allow)|properties)|system.class.loader|(ext|endorsed).dirs=.)|jdk.net.hosts.file).*");
+              + "|-D(java.(security.(manager(?!=(dis)?allow)|properties)|system.class.loader|util.concurrent.ForkJoinPool.common.threadFactory|(ext|endorsed).dirs=.)|jdk.net.hosts.file).*");
 
   static JavaStart of(JavaProcess process) throws IOException {
     Path home = Path.of("/proc/self/exe").toRealPath().resolve("../..").normalize();
@@ -163,6 +165,23 @@ record JavaStart(JavaProcess process, Path home, Path folder, Optional<String> v
         isAtLeast(FIRST_JDK_WITH_UTF_8) || locale.matches("(?i).*utf-?8")
             ? "UTF-8"
             : "ANSI_X3.4-1968");
+    return all;
+  }
+
+  /**
+   * Returns what its {@code java.security} says about the cache of names. The rest is for classes
+   * that all simulated programs share.
+   */
+  Map<String, String> security() throws IOException {
+    Properties file = new Properties();
+    for (String folder : List.of("lib", "conf")) {
+      file.load(
+          new StringReader(text(home.resolve(folder + "/security/java.security")).orElse("")));
+    }
+    Map<String, String> all = new TreeMap<>();
+    file.stringPropertyNames().stream()
+        .filter(name -> name.startsWith("networkaddress."))
+        .forEach(name -> all.put(name, file.getProperty(name).strip()));
     return all;
   }
 

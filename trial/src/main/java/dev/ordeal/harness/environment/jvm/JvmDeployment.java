@@ -608,6 +608,16 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public List<String> caveats(boolean isLong) {
+    return compose.orElseThrow().costs().caveats(isLong);
+  }
+
+  @Override
+  public Optional<String> slowest() {
+    return compose.flatMap(ComposeUp::slowest);
+  }
+
+  @Override
   public String move(String node) {
     return compose.orElseThrow().move(hosts.get(node));
   }

@@ -18,7 +18,8 @@ import java.util.Map;
 
 /**
  * One HTTP request over a connection of its own. Both HTTP clients of the JDK send a GET again if
- * its connection ends without an answer, and neither can be told not to.
+ * its connection ends without an answer, and neither can be told not to. Some updates of the newer
+ * one also fail on the trailers of an answer.
  */
 public final class SingleRequest {
   private static final int NO_CONTENT = 204;
@@ -115,10 +116,22 @@ public final class SingleRequest {
 
   /** Sends a GET, as {@link #send} does. */
   public static Answer get(URI uri, Duration connect, Duration limit) throws IOException {
+    return to(uri, "GET", Map.of(), "", connect, limit);
+  }
+
+  /** Sends any request to an address, in the same way. */
+  public static Answer to(
+      URI uri,
+      String method,
+      Map<String, String> headers,
+      String body,
+      Duration connect,
+      Duration limit)
+      throws IOException {
     URI ascii = URI.create(uri.toASCIIString());
     String path = ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath();
     String query = ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery();
-    Request request = new Request("GET", path + query, Map.of(), "");
+    Request request = new Request(method, path + query, headers, body);
     return send(uri.getHost(), uri.getPort(), request, connect, limit);
   }
 

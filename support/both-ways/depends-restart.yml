@@ -1,0 +1,1 @@
+services: {web: {depends_on: {db: {condition: service_started, restart: true}}}}

@@ -1,0 +1,1 @@
+services: {web: {stop_grace_period: 1m}}

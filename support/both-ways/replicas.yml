@@ -1,0 +1,1 @@
+services: {web: {deploy: {replicas: 2}}}

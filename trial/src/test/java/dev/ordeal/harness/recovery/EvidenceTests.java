@@ -1,0 +1,110 @@
+package dev.ordeal.harness.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.environment.Containers.LogEntry;
+import dev.ordeal.harness.environment.Containers.Socket;
+import dev.ordeal.harness.environment.Containers.Traffic;
+import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.Diagnosis.Symptom;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class EvidenceTests {
+  private static final String OLD = "10.0.0.2";
+  private static final String NEW = "10.0.0.3";
+  private static final Socket FIRST =
+      new Socket(new HostPort("10.0.0.1", 40001), new HostPort(OLD, 80));
+  private static final Socket SECOND =
+      new Socket(new HostPort("10.0.0.1", 40002), new HostPort(OLD, 80));
+
+  private static List<Traffic> look(
+      String db, List<Socket> ofWeb, List<Socket> answered, long tries) {
+    return List.of(
+        new Traffic("web", List.of("10.0.0.1"), ofWeb, Map.of(OLD, tries)),
+        new Traffic(
+            "db",
+            List.of(db),
+            answered.stream().map(each -> new Socket(each.remote(), each.local())).toList(),
+            Map.of()));
+  }
+
+  private static Optional<Symptom> symptom(
+      String db, List<Socket> ofWeb, List<Socket> answered, long tries) {
+    return new ConnectionChange(
+            look(OLD, List.of(FIRST), List.of(FIRST), 1),
+            look(db, ofWeb, answered, 1),
+            look(db, ofWeb, answered, 1 + tries),
+            Watch.LENGTH)
+        .between("web", "db")
+        .map(ConnectionChange.Finding::symptom);
+  }
+
+  @Test
+  void connections_tell_four_symptoms_apart_and_none_if_they_are_unchanged() {
+    assertThat(symptom(OLD, List.of(), List.of(), 0)).contains(Symptom.NEVER_TRIES_AGAIN);
+    assertThat(symptom(NEW, List.of(), List.of(), 5)).contains(Symptom.TRIES_THE_OLD_ADDRESS);
+    assertThat(symptom(NEW, List.of(FIRST), List.of(), 0))
+        .contains(Symptom.WAITS_ON_A_DEAD_CONNECTION);
+    assertThat(symptom(OLD, List.of(SECOND), List.of(SECOND), 0))
+        .contains(Symptom.RECONNECTS_BUT_STAYS_BROKEN);
+    assertThat(symptom(OLD, List.of(FIRST), List.of(FIRST), 0)).isEmpty();
+  }
+
+  @Test
+  void an_error_of_each_start_or_of_a_later_restart_is_not_new() {
+    List<LogEntry> log =
+        List.of(
+            new LogEntry(1, "pid 7: cannot use huge pages"),
+            new LogEntry(20, "pid 9: cannot use huge pages"),
+            new LogEntry(30, "Error: request 1 failed"),
+            new LogEntry(90, "Error: request 2 failed"),
+            new LogEntry(101, "Error: killed"));
+    assertThat(NewErrors.in(log, 10, 100))
+        .containsExactly("Error: request 1 failed (2 times, never before the fault)");
+  }
+
+  @Test
+  void only_a_request_from_outside_that_was_surely_under_way_counts_as_dropped() {
+    GracefulStops stops = new GracefulStops(10);
+    stops.began("n1", 100);
+    stops.requestEnded(95, "n2"::equals, Optional.of("refused"));
+    stops.requestEnded(50, "n1"::equals, Optional.of("its container stopped"));
+    assertThat(stops.lackOfRequests()).isPresent();
+    stops.requestEnded(50, "n2"::equals, Optional.empty());
+    stops.requestEnded(50, "n2"::equals, Optional.of("reset"));
+    RecoveryResult passed = RecoveryResult.of(RecoveryResult.Outcome.RECOVERED, "");
+    assertThat(stops.brief()).isEqualTo("1 dropped");
+    assertThat(stops.judge(passed, false).outcome().isPass()).isTrue();
+    assertThat(stops.judge(passed, true).outcome().isFailure()).isTrue();
+  }
+
+  @Test
+  void only_folders_that_may_hold_data_are_named() {
+    assertThat(
+            DiscardedFiles.of(
+                    "n1",
+                    List.of(
+                        "/run/a",
+                        "/app/__pycache__/a.pyc",
+                        "/var/lib/db/base/1",
+                        "/var/lib/db/state",
+                        "/dump.rdb"))
+                .orElseThrow()
+                .folders())
+        .containsExactly("/dump.rdb", "/var/lib/db");
+  }
+
+  @Test
+  void the_manual_has_fixes_for_each_symptom() throws IOException {
+    assertThat(Files.readAllLines(Path.of("../docs/guides", Diagnosis.FIXES)))
+        .containsAll(Stream.of(Symptom.values()).map(each -> "## " + each.heading()).toList());
+  }
+}
