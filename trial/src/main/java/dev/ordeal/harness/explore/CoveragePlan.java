@@ -68,6 +68,7 @@ public final class CoveragePlan {
   private final RepeatedFailures failures = new RepeatedFailures();
   private final WalkLengths lengths = new WalkLengths();
   private final Turns turns = new Turns();
+  private final CostlyTrials costly = new CostlyTrials();
   private final Map<SeedPath, Turn> running = new HashMap<>();
   private Predicate<PlanItem> isOwn = item -> true;
   private boolean hasSingleNode = true;
@@ -114,6 +115,7 @@ public final class CoveragePlan {
     boolean isCheap =
         path.kind() != SeedPath.Kind.PROBE && path.plan(space).nodes() < space.size(3);
     lengths.took(path, isCheap, time);
+    costly.took(path, time);
   }
 
   synchronized boolean hasRunSingleNode() {
@@ -128,7 +130,7 @@ public final class CoveragePlan {
 
   synchronized SeedPath next(Explorer.Bounds bounds) {
     refill();
-    Turn turn = turns.take();
+    Turn turn = turns.take(each -> each != Turn.SWITCHES || areCostlyDue(bounds));
     Optional<Candidate> found =
         bounds.seeds() == 1 ? Optional.of(waiting.get(0)) : choose(turn, bounds);
     if (found.isEmpty()) {
@@ -142,7 +144,14 @@ public final class CoveragePlan {
             ? chosen.path
             : aimed(chosen, turn, bounds);
     running.put(path, turn);
+    if (turn == Turn.SWITCHES || chosen.items.contains(PlanItem.LARGE_LOAD)) {
+      costly.chose(path);
+    }
     return path;
+  }
+
+  private boolean areCostlyDue(Explorer.Bounds bounds) {
+    return costly.areDue(WalkLengths.isCounted(bounds));
   }
 
   private SeedPath aimed(Candidate chosen, Turn turn, Explorer.Bounds bounds) {
@@ -191,6 +200,7 @@ public final class CoveragePlan {
     // Seeds that are passed over for good must not fill the list.
     waiting.stream()
         .filter(each -> each.path.walks())
+        .filter(each -> areCostlyDue(bounds) || !each.items.contains(PlanItem.LARGE_LOAD))
         .filter(fits.negate())
         .findFirst()
         .ifPresent(waiting::remove);
@@ -200,7 +210,8 @@ public final class CoveragePlan {
 
   private boolean isAffordable(Candidate trial, Explorer.Bounds bounds) {
     return trial.path.walks()
-        ? !trial.items.contains(PlanItem.LARGE_LOAD) || lengths.affordable(bounds) >= 60
+        ? !trial.items.contains(PlanItem.LARGE_LOAD)
+            || (areCostlyDue(bounds) && lengths.affordable(bounds) >= 60)
         : !lengths.areDear(bounds);
   }
 
@@ -283,6 +294,7 @@ public final class CoveragePlan {
   synchronized void learn(SeedPath path, SimulatedTrial run) {
     Optional.ofNullable(running.remove(path))
         .ifPresent(turn -> turns.ended(turn, run.trace().events()));
+    costly.tookSteps(path, run.trace().events());
     TrialPlan plan = path.plan(space);
     List<WalkStep> steps =
         path.walks() ? Scenario.ofWalk(plan, run.course(), Optional.empty()).steps() : List.of();

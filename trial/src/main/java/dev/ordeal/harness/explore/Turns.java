@@ -3,9 +3,10 @@ package dev.ordeal.harness.explore;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides which sort of trial comes next. The sorts take turns in proportion to their weights, so
@@ -42,10 +43,11 @@ final class Turns {
 
   private final LongSummaryStatistics usualWork = new LongSummaryStatistics();
 
-  Turn take() {
+  /** A sort that is not yet allowed keeps its turn for later. */
+  Turn take(Predicate<Turn> isAllowed) {
     Turn turn =
         Collections.min(
-            List.of(Turn.values()),
+            Stream.of(Turn.values()).filter(isAllowed).toList(),
             Comparator.comparingDouble(each -> (used.getOrDefault(each, 0.0) + 1) / each.weight));
     used.merge(turn, 1.0, Double::sum);
     return turn;

@@ -82,7 +82,7 @@ final class WalkLengths {
     }
   }
 
-  private static boolean isCounted(Explorer.Bounds bounds) {
+  static boolean isCounted(Explorer.Bounds bounds) {
     return bounds.seeds() < Integer.MAX_VALUE;
   }
 

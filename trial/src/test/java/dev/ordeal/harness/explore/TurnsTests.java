@@ -18,7 +18,7 @@ class TurnsTests {
   private List<Turn> trials(int count, long workOfElections) {
     List<Turn> taken = new ArrayList<>();
     while (taken.size() < count) {
-      Turn turn = turns.take();
+      Turn turn = turns.take(any -> true);
       turns.ended(turn, turn == Turn.ELECTIONS ? workOfElections : USUAL_WORK);
       taken.add(turn);
     }
@@ -40,5 +40,13 @@ class TurnsTests {
     assertThat(trials(2, 1_000_000 * USUAL_WORK)).endsWith(Turn.ELECTIONS);
 
     assertThat(trials(24, USUAL_WORK)).contains(Turn.ELECTIONS);
+  }
+
+  @Test
+  void a_sort_that_had_to_wait_has_kept_its_turn() {
+    for (int i = 0; i < 30; i++) {
+      assertThat(turns.take(each -> each != Turn.SWITCHES)).isNotEqualTo(Turn.SWITCHES);
+    }
+    assertThat(turns.take(any -> true)).isEqualTo(Turn.SWITCHES);
   }
 }
