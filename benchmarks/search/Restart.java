@@ -23,7 +23,7 @@ public final class Restart {
     String head =
         "target %s\nseed %s\nworld %s shortcuts=true failover=\"60s\"\nnodes 3\nclients 6\n"
             .formatted(args[0], args[1], java);
-    // The first restart of a JVM also dumps its class archive, so both trials have it.
+    // The first restart of a JVM also warms caches, so both trials have it.
     head += RESTART;
     double waiting = seconds(head + WAIT.repeat(RESTARTS));
     double restarting = seconds(head + RESTART.repeat(RESTARTS));

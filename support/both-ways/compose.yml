@@ -1,6 +1,8 @@
 x-service: &service
   image: debian:bookworm-slim
   init: true
+  # Docker asks the host's name server for a stopped service, and that may never answer.
+  environment: {RES_OPTIONS: "timeout:1 attempts:1"}
   volumes: ["./service.pl:/service.pl:ro"]
 services:
   db:

@@ -70,6 +70,7 @@ final class ContainerSteps {
         List.of(),
         List.of(),
         defaults,
+        Map.of(),
         Map.of());
   }
 

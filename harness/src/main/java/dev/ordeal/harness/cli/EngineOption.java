@@ -9,17 +9,25 @@ import dev.ordeal.check.knossos.Knossos;
 import dev.ordeal.check.knossos.KnossosAlgorithm;
 import dev.ordeal.check.knossos.KnossosClassPath;
 import dev.ordeal.check.knossos.KnossosProcess;
+import dev.ordeal.harness.target.maven.MavenArtifacts;
 import dev.ordeal.model.Model;
+import java.io.File;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code --engine} and what belongs to it: how a history is to be decided. */
 final class EngineOption implements AutoCloseable {
+  /** The versions of pom.xml, with which Knossos is tested. */
+  private static final List<String> KNOSSOS_ARTIFACTS =
+      List.of("knossos:knossos:0.3.15", "org.clojure:clojure:1.12.4");
+
   private static final String AUTO = "auto";
   private static final String KNOSSOS = "knossos";
   private static final String CLASSPATH_VARIABLE = "ORDEAL_KNOSSOS_CLASSPATH";
@@ -49,7 +57,7 @@ final class EngineOption implements AutoCloseable {
       description = {
         "Where Knossos, Clojure and what they need are, as for java -cp; without it what "
             + CLASSPATH_VARIABLE
-            + " says, or where Ordeal was built with it."
+            + " says, or else it is fetched with your Maven settings."
       })
   private String classPathOption;
 
@@ -71,22 +79,44 @@ final class EngineOption implements AutoCloseable {
     if (!engine.equals(KNOSSOS) && !engine.equals(Engine.ALL.word())) {
       return;
     }
-    KnossosClassPath classPath = classPath();
+    KnossosClassPath classPath;
+    try {
+      classPath = classPath();
+    } catch (IllegalStateException e) {
+      goWithout(
+          "Knossos is published on Clojars: add that repository to an active profile in ~/.m2/settings.xml, or name the jars with --knossos-classpath ("
+              + e.getMessage()
+              + ")",
+          err);
+      return;
+    }
     String missing = classPath.missing();
     if (missing == null) {
       process = new KnossosProcess(classPath);
-    } else if (engine.equals(KNOSSOS)) {
-      throw new CommandFailure(ExitCode.BAD_ARGUMENTS, "--engine knossos: " + missing);
     } else {
-      err.println("ordeal: --engine all goes without Knossos: " + missing);
+      goWithout(missing, err);
     }
+  }
+
+  private void goWithout(String missing, PrintWriter err) {
+    if (engine.equals(KNOSSOS)) {
+      throw new CommandFailure(ExitCode.BAD_ARGUMENTS, "--engine knossos: " + missing);
+    }
+    err.println("ordeal: --engine all goes without Knossos: " + missing);
   }
 
   private KnossosClassPath classPath() {
     String entries = classPathOption != null ? classPathOption : System.getenv(CLASSPATH_VARIABLE);
-    return entries == null || entries.isEmpty()
-        ? KnossosClassPath.ours()
-        : KnossosClassPath.of(entries);
+    if (entries != null && !entries.isEmpty()) {
+      return KnossosClassPath.of(entries);
+    }
+    if (KnossosClassPath.ours().missing() == null) {
+      return KnossosClassPath.ours();
+    }
+    return KnossosClassPath.of(
+        MavenArtifacts.ofThisUser().resolve(KNOSSOS_ARTIFACTS, List.of()).stream()
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator)));
   }
 
   /**

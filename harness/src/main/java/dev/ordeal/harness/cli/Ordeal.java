@@ -27,7 +27,8 @@ import picocli.CommandLine.ParameterException;
  */
 @Command(
     name = "ordeal",
-    description = "Finds bugs in replicated systems by injecting faults, and replays them exactly.",
+    description =
+        "Injects faults to find out whether your application recovers, and your replicated system is correct.",
     mixinStandardHelpOptions = true,
     versionProvider = OrdealVersion.class,
     synopsisSubcommandLabel = "COMMAND",
@@ -35,9 +36,10 @@ import picocli.CommandLine.ParameterException;
     footer = {
       "",
       "Examples:",
-      "  ordeal explore --target zookeeper --set version=3.9.3",
-      "  ordeal test --on local --target etcd --nemesis kill:all --time-limit 20s",
-      "  ordeal check history.edn",
+      "  ordeal explore --compose compose.yml -- npm test       does my application recover?",
+      "  ordeal explore --target zookeeper --set version=3.9.3  is my replicated system correct?",
+      "  ordeal test --on local --target etcd --time-limit 20s  one trial, on real processes",
+      "  ordeal check history.edn                               is this history linearizable?",
       "",
       "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the harness failed."
     })

@@ -212,12 +212,11 @@ class ImageJavaTests {
 
   @Test
   @Tag("nightly")
-  void an_own_jvm_gets_the_first_compiler_and_an_archive_unless_its_flags_decide()
-      throws Exception {
+  void an_own_jvm_gets_the_first_compiler_unless_its_flags_decide() throws Exception {
     Path compose =
         script(
             """
-        for start in 1 2 3 4; do %1$s options; sleep 3; done
+        %1$s options
         JAVA_TOOL_OPTIONS='-Xint -Xshare:auto' %1$s options"""
                 .formatted(PROGRAM));
 
@@ -226,8 +225,8 @@ class ImageJavaTests {
             .filter(line -> line.startsWith("["))
             .toList();
 
-    assertThat(options.get(3)).contains("TieredStopAtLevel=1", "SharedArchiveFile");
-    assertThat(options.get(4)).isEqualTo("[-Xint, -Xshare:auto]");
+    assertThat(options.get(0)).contains("TieredStopAtLevel=1");
+    assertThat(options.get(1)).isEqualTo("[-Xint, -Xshare:auto]");
   }
 
   @ParameterizedTest

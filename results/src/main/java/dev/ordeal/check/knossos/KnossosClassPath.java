@@ -70,8 +70,7 @@ public final class KnossosClassPath {
   static String help(String what) {
     return "Knossos cannot be asked: "
         + (what.startsWith("neither") ? what + " is" : what + " is not")
-        + " on the class path; build once with 'mvn -Dknossos.repository=URL -DskipTests -pl harness"
-        + " -am package', URL being the Maven repository it is published in, or name the jars with --knossos-classpath or ORDEAL_KNOSSOS_CLASSPATH"
+        + " on the class path; name all its jars, or leave out --knossos-classpath and ORDEAL_KNOSSOS_CLASSPATH to have them fetched"
         + " (see docs/reference/checkers.md)";
   }
 

@@ -168,7 +168,7 @@ class KnossosQuestionTests {
     assertThat(KnossosClassPath.of(jars + "/*").missing())
         .startsWith(
             "Knossos cannot be asked: neither Knossos (knossos:knossos) nor Clojure"
-                + " (org.clojure:clojure) is on the class path; build once with");
+                + " (org.clojure:clojure) is on the class path; name all its jars");
     Path source = Files.createDirectories(jars.resolve("knossos")).resolve("competition.clj");
     Files.writeString(source, "(this is never read");
     assertThat(KnossosClassPath.of(jars.toString()).missing())

@@ -174,7 +174,7 @@ public final class RecoveryRule implements Rule {
             .orElse(
                 wasRepaired()
                     ? "; repaired by restarts of " + String.join(", ", restarted)
-                    : "; no restart helped");
+                    : "; restarting " + String.join(", ", restarted) + " did not help");
   }
 
   boolean wasRepaired() {

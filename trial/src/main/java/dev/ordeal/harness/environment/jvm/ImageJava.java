@@ -19,7 +19,7 @@ public enum ImageJava {
   /** On the image's JVM, with the command as it is. */
   OWN,
 
-  /** On the image's JVM, with the first compiler only and a class archive. */
+  /** On the image's JVM, with the first compiler only. */
   TUNED,
 
   /** In the JVM simulator if the program fits, and else {@link #TUNED}. */

@@ -8,23 +8,25 @@ import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.linux.JavaProcess;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Chooses the JVM for each {@code java} that a container of one simulation starts. */
 final class ImageJvms {
+  private static final Pattern COMPILER_OPTION =
+      Pattern.compile("-X(int|comp)|-XX:.*(Tiered|JVMCI|CICompiler|CompilationMode).*");
+
   private final ImageJava mode;
-  private final JvmTuning tuning;
+
   private final Set<Shortcut> used = EnumSet.noneOf(Shortcut.class);
   private final Set<String> refusals = new LinkedHashSet<>();
 
-  ImageJvms(ImageJava mode, Path work) {
+  ImageJvms(ImageJava mode) {
     this.mode = mode;
-    tuning = new JvmTuning(work);
   }
 
   void watch(Host host) {
@@ -48,7 +50,11 @@ final class ImageJvms {
         tryToHost(container, start, command.get());
       }
     }
-    tuning.apply(container, start, command);
+    List<String> given = command.map(JavaCommand::options).orElse(start.words());
+    if (given.stream().noneMatch(COMPILER_OPTION.asMatchPredicate())) {
+      container.note("an image's JVM ran with its first compiler only");
+      start.process().addOptions(List.of("-XX:TieredStopAtLevel=1"));
+    }
   }
 
   /** Returns only if the program does not fit. */

@@ -124,7 +124,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
               new Volumes(),
               new SdkLines(target),
               new KeptDisks(simulation, world),
-              new ImageJvms(world.imageJava(), directory.path()));
+              new ImageJvms(world.imageJava()));
       this.switcher = world.races().begin(target, plan.nodes(), plan.seed());
       boolean isTest = StartsItsNodes.of(target).isPresent();
       if (isTest) {
