@@ -68,7 +68,7 @@ class FollowUpTests {
                 registry.faults(),
                 simulator)
             .orElseThrow();
-    return followUp.confirm(confirming, environment, 1);
+    return followUp.confirm(confirming, environment, 1, false);
   }
 
   private Path simulatedRun() {

@@ -68,6 +68,7 @@ public final class Explorer {
   private BooleanSupplier concludes = () -> true;
   private Optional<Duration> cutOff = Optional.empty();
   private SearchRunner runner;
+  private BooleanSupplier isOver = () -> false;
   private Confirmations confirmations = new Confirmations(Durations.LONGEST);
   private int working;
   private boolean isStopped;
@@ -185,11 +186,17 @@ public final class Explorer {
   }
 
   /**
-   * Leaves stalls unconfirmed once repeats have taken half of the time. Other failures are always
-   * repeated.
+   * Leaves stalls unconfirmed once repeats have taken this time of each thread. Other failures are
+   * always repeated.
    */
-  public Explorer confirmingInHalfOfTheTime() {
-    confirmations = new Confirmations(bounds.time().multipliedBy(bounds.threads()).dividedBy(2));
+  public Explorer confirmingWithin(Duration time) {
+    confirmations = new Confirmations(time.multipliedBy(bounds.threads()));
+    return this;
+  }
+
+  /** Aborts the running trials once this holds, as at the time limit. */
+  public Explorer abortingOnce(BooleanSupplier isOver) {
+    this.isOver = isOver;
     return this;
   }
 
@@ -255,7 +262,9 @@ public final class Explorer {
 
   /** The first trial may go on after the time is up, or the exploration would have no result. */
   private synchronized boolean cutsOff() {
-    return isOverdue() || (finished > 0 && elapsedNanos() > bounds.time().toNanos());
+    return isOverdue()
+        || isOver.getAsBoolean()
+        || (finished > 0 && elapsedNanos() > bounds.time().toNanos());
   }
 
   private boolean isOverdue() {
@@ -378,6 +387,9 @@ public final class Explorer {
       openComparisons -= isNeeded ? 1 : 0;
     }
     if (exact.failure().filter(each -> !sample.get().outcome().shows(each)).isPresent()) {
+      if (exact.isStall() && isToReport(sample.get().trial(), exact)) {
+        trialListener.suspected(sample.get().trial().path(), exact);
+      }
       settle(sample.get().trial(), exact);
     }
     return true;

@@ -282,6 +282,10 @@ final class SearchRunner {
 
   private RunOutcome confirmed(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
       throws TrialException {
+    Optional<RunOutcome> excused = excusedByWindow(trial, seen);
+    if (excused.isPresent()) {
+      return excused.get();
+    }
     TrialPlan plan = seen.plan();
     listener.note(
         trial.path(), "the cluster stalled; running it again with ten times the patience");

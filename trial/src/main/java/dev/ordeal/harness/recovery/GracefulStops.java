@@ -29,6 +29,11 @@ public final class GracefulStops {
     stops.add(new Stop(node, nanos));
   }
 
+  /** Returns whether a request of this length is surely under way after half of it. */
+  public boolean canMeet(long requestNanos) {
+    return requestNanos / 2 >= headStartNanos;
+  }
+
   public void hadToKill(String service) {
     killed.add(service);
   }

@@ -80,7 +80,7 @@ public final class ClusterSearch {
   private final Deadline end;
   private final SearchTimes times;
   private final List<String> triedEarlier;
-  private final FailureList list = new FailureList();
+  private volatile FailureList list = new FailureList();
   private final Shortcuts shortcuts = new Shortcuts();
   private final List<String> notes = new CopyOnWriteArrayList<>();
   private final long startNanos = System.nanoTime();
@@ -182,6 +182,11 @@ public final class ClusterSearch {
       progress.say("on top of the budget: repeating and storing each failure");
     }
     changed();
+    checkKnown();
+    return search(earlier);
+  }
+
+  private void checkKnown() throws TrialException, IOException, InterruptedException {
     if (plan.known().isPresent()) {
       times.enter(SearchTimes.Phase.KNOWN_SCENARIOS);
       progress.working("running the known scenarios");
@@ -189,7 +194,6 @@ public final class ClusterSearch {
       new KnownFailures(plan, plan.known().get(), list, simulator, notes::add)
           .check(end.share(0.5), cutOff(), this::changed);
     }
-    return search(earlier);
   }
 
   private Result search(List<SeedPath> earlier)
@@ -209,6 +213,9 @@ public final class ClusterSearch {
     }
     ExplorationSpace space = probe.map(done -> done.applyTo(given)).orElse(given);
     probe.ifPresent(done -> progress.learned(done, space));
+    probe
+        .filter(done -> done.outcome().run().isPresent())
+        .ifPresent(done -> failedStart.add(done.path(), done.outcome(), false));
 
     List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
     first.addAll(RecoveryStrategy.beforeWalks(space, plan.bounds().firstSeed()));
@@ -250,6 +257,8 @@ public final class ClusterSearch {
       plan = plan.with(withJobs.get());
       counts = new TrialCounts();
       shortcuts.forgetSamples();
+      list = new FailureList();
+      checkKnown();
       return search(earlier);
     }
     if (trials.findings().isEmpty() && shortcuts.beginsAgain()) {
@@ -259,6 +268,7 @@ public final class ClusterSearch {
       return search(earlier);
     }
     notes.addAll(shortcuts.notes());
+    failedStart.forEachUnexcused(triage::suspected);
     tell.accept(trials);
     counts.neverReached().forEach(this::note);
     recovery.ifPresent(
@@ -338,7 +348,7 @@ public final class ClusterSearch {
     List<Signature> known = list.known();
     Explorer explorer =
         new Explorer(space, bounds, corpus, simulator)
-            .confirmingInHalfOfTheTime()
+            .confirmingWithin((hasBudget() ? bounds.time() : usual.left()).dividedBy(2))
             .endingWithin(limit.withOvertimeOf(given.time()).left())
             .taking(
                 shortcuts,
@@ -421,7 +431,20 @@ public final class ClusterSearch {
                     }
                   }
                 });
-    return plan.ending() == SearchPlan.Ending.LOST_WRITE ? explorer.untilBothKinds() : explorer;
+    boolean walksFollowTable =
+        plan.ending() == SearchPlan.Ending.MAIN_FAULTS
+            && !RecoveryStrategy.hasOnlyTable(space)
+            && plan.known().isEmpty()
+            && given.stopAfter() == Integer.MAX_VALUE;
+    if (plan.ending() == SearchPlan.Ending.MAIN_FAULTS) {
+      explorer.abortingOnce(
+          () ->
+              usual.hasPassed()
+                  && recovery.filter(table -> table.table().missing() == 0).isPresent());
+    }
+    return plan.ending() == SearchPlan.Ending.LOST_WRITE || walksFollowTable
+        ? explorer.untilBothKinds()
+        : explorer;
   }
 
   private synchronized void warnOnce(SeedPath path, Course course) {

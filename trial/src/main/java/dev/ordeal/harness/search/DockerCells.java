@@ -62,6 +62,16 @@ final class DockerCells {
             cell.fault() == ServiceFault.REPLACE && stack.lendsNamespace(cell.service().name()))) {
       notes.accept("a service in whose namespace another one lives is not replaced");
     }
+
+    if (!target.nextImages().isEmpty()
+        && cells.stream()
+            .noneMatch(
+                cell ->
+                    cell.fault() == ServiceFault.REPLACE
+                        && target.nextImages().containsKey(cell.service().name()))) {
+      throw new IllegalArgumentException(
+          "upgrade-to needs the column replace for a service with that image: add action:restart to --nemesis");
+    }
     target
         .nextImages()
         .forEach(

@@ -10,6 +10,7 @@ import dev.ordeal.report.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Notices that a stack starts in no trial of a search. The simulator may be the cause, so that is
@@ -20,9 +21,13 @@ final class FailedStart {
 
   private Optional<First> first = Optional.empty();
   private boolean hasStarted;
+  private final List<First> excused = new ArrayList<>();
 
   /** Counts a trial. A stack with ordinary tests has started once they pass. */
   synchronized void add(SeedPath path, RunOutcome outcome, boolean hasTests) {
+    if (excuses(outcome)) {
+      excused.add(new First(path, outcome));
+    }
     hasStarted |= hasTests ? outcome.hasSteps() : outcome.run().isPresent();
     first = hasStarted ? Optional.empty() : Optional.of(new First(path, outcome));
   }
@@ -31,7 +36,15 @@ final class FailedStart {
     return !hasStarted && failed.run().isEmpty();
   }
 
+  /** A failed start loses its excuse if another trial, or the probe, has started the stack. */
+  synchronized void forEachUnexcused(BiConsumer<SeedPath, RunOutcome> suspects) {
+    if (hasStarted) {
+      excused.forEach(each -> suspects.accept(each.path, each.outcome));
+    }
+  }
+
   synchronized void clear() {
+    excused.clear();
     first = Optional.empty();
   }
 

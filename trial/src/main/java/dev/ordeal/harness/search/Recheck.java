@@ -63,6 +63,12 @@ public record Recheck(
 
   public static final int RUNS = 40;
 
+  /**
+   * After a failure at the first try, so many valid runs in a row are chance in 1 of 136 cases, if
+   * any rate of failure is equally likely.
+   */
+  private static final int RUNS_WITHOUT_COUNT = 15;
+
   /** If so many failures all fall on one of two versions, that is chance in 1 of 128 cases. */
   public static final int FAILURES = 7;
 
@@ -306,7 +312,7 @@ public record Recheck(
     if (expected >= FAILURES && 2 * valid >= Math.min(runs(), before.orElseThrow().failed)) {
       return Answer.FIXED;
     }
-    if (!needsCount && before.isEmpty() && valid >= FAILURES && doubts.isEmpty()) {
+    if (!needsCount && before.isEmpty() && valid >= RUNS_WITHOUT_COUNT && doubts.isEmpty()) {
       return Answer.FIXED;
     }
     boolean isCutShort = runs() < before.map(Count::runs).orElse(RUNS);

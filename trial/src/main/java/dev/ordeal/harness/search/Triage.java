@@ -17,6 +17,7 @@ import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.plan.RealCheck;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -297,6 +298,10 @@ final class Triage implements SearchListener {
       forget(path);
       fresh.put(finding, kept);
       listAsNew(path, signature, directory, "");
+      if (!ServiceFault.isOneColumn(space.target(), shrunk.scenario().steps())) {
+        progress.say(
+            "this failure may be rare: to show a fix later, first give its scenario to recheck --save");
+      }
       return;
     }
     Optional<String> withoutUpgrade =

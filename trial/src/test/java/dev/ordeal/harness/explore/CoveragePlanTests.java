@@ -85,7 +85,9 @@ class CoveragePlanTests {
     later.resume(file.tried(), 1, 1);
 
     assertThat(items(later, 4)).contains("partition:bridge");
-    assertThat(later.status().next()).containsExactly("partition:bridge");
+    assertThat(later.status().next())
+        .as("no trial has ended, so the costly ones still wait")
+        .containsExactly("a burst of 6,000 writes", "partition:bridge", "preempted threads");
     assertThat(file.read()).isEmpty();
   }
 

@@ -157,7 +157,7 @@ class TargetAbilitiesTests {
               case "name", "toString" -> "inner";
               case "ports" -> List.of(new Port("client", 1, Port.Role.CLIENT));
               case "roles" -> List.of(new Role("part", 1, having(Promising.class)));
-              case "borrowedClients", "survivedLoss", "survivedFaults", "oneLog" ->
+              case "borrowedClients", "survivedLoss", "survivedFaults", "oneLog", "suite" ->
                   Optional.empty();
               case "joining" -> proxy;
               case "valueBytes" -> 7;

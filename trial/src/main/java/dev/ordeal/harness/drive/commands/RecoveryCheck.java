@@ -163,6 +163,7 @@ final class RecoveryCheck implements OwnTests {
           stop.run();
         };
     if (items.isEmpty() && settings.get(CommandWorkload.NO_DOWNTIME) && tests.isIdle()) {
+      evidence.aimedAtStop(baseline.orElseThrow().runNanos());
       tests.run(runLimit(), this::ranInFault);
       trial.scheduler().schedule(now() + baseline.orElseThrow().runNanos() / 2, counted);
     } else {

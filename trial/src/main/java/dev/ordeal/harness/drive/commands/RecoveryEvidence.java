@@ -40,6 +40,7 @@ final class RecoveryEvidence {
   private Optional<NetworkWatch> network = Optional.empty();
   private Optional<RecoveryRule> rule = Optional.empty();
   private String failedOutput = "";
+  private boolean areTestsTooQuick;
 
   RecoveryEvidence(RunningTrial trial, boolean forbidsDowntime) {
     this.trial = trial;
@@ -70,6 +71,10 @@ final class RecoveryEvidence {
     if (status.exitCode() == KILLED) {
       stops.hadToKill(status.service());
     }
+  }
+
+  void aimedAtStop(long runNanos) {
+    areTestsTooQuick = !stops.canMeet(runNanos);
   }
 
   void discarded(DiscardedFiles files) {
@@ -105,7 +110,12 @@ final class RecoveryEvidence {
     RecoveryResult result = plain.outcome().isPass() ? stops.judge(plain, forbidsDowntime) : plain;
     List<String> caveats = new ArrayList<>();
     if (result.outcome().isPass() && forbidsDowntime) {
-      stops.lackOfRequests().ifPresent(caveats::add);
+      Optional<String> lack = stops.lackOfRequests();
+      if (lack.isPresent() && areTestsTooQuick) {
+        result = RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, lack.get());
+      } else {
+        lack.ifPresent(caveats::add);
+      }
     }
     if (result.outcome().isPass() && rule.isPresent()) {
       caveats.addAll(

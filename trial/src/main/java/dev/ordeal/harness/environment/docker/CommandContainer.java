@@ -109,6 +109,19 @@ record CommandContainer(
         service, life, Math.max(0, upNanos), state.getExitCodeLong().intValue(), known);
   }
 
+  /**
+   * Returns nothing while it is being replaced. The engine would then take a name such as "db" for
+   * the beginning of another container's id.
+   */
+  Optional<InspectContainerResponse> present() {
+    try {
+      return Optional.of(client.inspectContainerCmd(id).exec())
+          .filter(found -> id.equals(CommandContainers.nameOf(found)) || id.equals(found.getId()));
+    } catch (NotFoundException removed) {
+      return Optional.empty();
+    }
+  }
+
   private Loan loan() {
     return new Loan(client, service, id, Map.of(), false);
   }

@@ -69,10 +69,14 @@ final class CommandExecution implements Containers.Execution {
   }
 
   private OptionalInt run(List<String> command) throws IOException, InterruptedException {
-    String startedAt = state().getStartedAt();
+    Optional<InspectContainerResponse> present = container.present();
+    if (present.isEmpty()) {
+      return OptionalInt.empty();
+    }
+    String startedAt = present.get().getState().getStartedAt();
     container.folders().add(container.service(), name);
     try {
-      int code = exec(command);
+      int code = exec(present.get().getId(), command);
       boolean mayBeFault = CODES_OF_ENGINE.contains(code) && !isKilled;
       return mayBeFault && hasStopped(startedAt) ? OptionalInt.empty() : OptionalInt.of(code);
     } catch (ConflictException stoppedOrPaused) {
@@ -85,12 +89,12 @@ final class CommandExecution implements Containers.Execution {
     }
   }
 
-  private int exec(List<String> command) throws IOException, InterruptedException {
+  private int exec(String id, List<String> command) throws IOException, InterruptedException {
     DockerClient client = container.client();
     Map<String, String> variables = Containers.sdkVariables(Containers.SDK_FOLDER + "/" + name);
     String exec =
         client
-            .execCreateCmd(container.id())
+            .execCreateCmd(id)
             .withAttachStdout(true)
             .withAttachStderr(true)
             .withEnv(variables.entrySet().stream().map(Object::toString).toList())
@@ -111,7 +115,11 @@ final class CommandExecution implements Containers.Execution {
 
   private boolean hasStopped(String startedAt) throws InterruptedException {
     for (long waited = 0; waited < STOP_DELAY.toMillis(); waited += POLL_MILLIS) {
-      InspectContainerResponse.ContainerState state = state();
+      Optional<InspectContainerResponse> present = container.present();
+      if (present.isEmpty()) {
+        return true;
+      }
+      InspectContainerResponse.ContainerState state = present.get().getState();
       // A pause can keep a program from starting, but only one that is in force already.
       if (!startedAt.equals(state.getStartedAt())
           || !("running".equals(state.getStatus())
@@ -121,10 +129,6 @@ final class CommandExecution implements Containers.Execution {
       Thread.sleep(POLL_MILLIS);
     }
     return false;
-  }
-
-  private InspectContainerResponse.ContainerState state() {
-    return container.client().inspectContainerCmd(container.id()).exec().getState();
   }
 
   @Override
@@ -145,7 +149,11 @@ final class CommandExecution implements Containers.Execution {
     isKilled = true;
     inBackground(
         () -> {
-          String helper = container.helpers().besideProcessesOf(container.id());
+          Optional<InspectContainerResponse> present = container.present();
+          if (present.isEmpty()) {
+            return;
+          }
+          String helper = container.helpers().besideProcessesOf(present.get().getId());
           try {
             while (!exit.isDone()) { // It may not have begun yet.
               new Exec(container.client()).run(helper, KILL_LIMIT, List.of("sh", "-c", KILL, name));

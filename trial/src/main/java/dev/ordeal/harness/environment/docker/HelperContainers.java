@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Mount;
@@ -8,12 +9,17 @@ import com.github.dockerjava.api.model.VolumesFrom;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Starts helper containers with Ordeal's network tools beside borrowed containers, so that the
  * borrowed images need no tools. The helper image is built on first use.
  */
 final class HelperContainers {
+  /** Older engines derive a MAC address from the IP address, so that peers would still know it. */
+  private static final String UNKNOWN_MAC = "02:00:00:00:00:01";
+
   private final DockerClient client;
   private final Labels labels;
   private final Images images;
@@ -48,10 +54,23 @@ final class HelperContainers {
         command);
   }
 
-  /** Starts a container that only occupies the next free address of a network; returns its id. */
+  /**
+   * Starts a container that only occupies the next free address of a network; returns its id. It
+   * must stay silent, since a reset would tell the peers of a vanished service that it is gone.
+   */
   String occupy(String network, String node) {
+    HostConfig config =
+        HostConfig.newHostConfig()
+            .withNetworkMode(network)
+            .withCapAdd(Capability.NET_ADMIN)
+            .withSysctls(Map.of("net.ipv4.conf.all.arp_ignore", "8"));
+    boolean isBridge =
+        "bridge".equals(client.inspectNetworkCmd().withNetworkId(network).exec().getDriver());
     return start(
-        HostConfig.newHostConfig().withNetworkMode(network), node, List.of("sleep", "infinity"));
+        config,
+        node,
+        List.of("sh", "-c", "ip link set eth0 down; exec sleep infinity"),
+        creation -> isBridge ? creation.withMacAddress(UNKNOWN_MAC) : creation);
   }
 
   /** Starts an idle container that sees, and can kill, the processes of another; returns its id. */
@@ -78,28 +97,36 @@ final class HelperContainers {
 
   /** Creates a container that never runs, and only keeps the volumes of another; returns its id. */
   String holdingVolumesOf(String container) throws EnvironmentException {
-    return create(
-        HostConfig.newHostConfig()
-            .withNetworkMode("none")
-            .withVolumesFrom(new VolumesFrom(container)),
-        "any",
-        List.of("true"));
+    return creation(
+            HostConfig.newHostConfig()
+                .withNetworkMode("none")
+                .withVolumesFrom(new VolumesFrom(container)),
+            "any",
+            List.of("true"))
+        .exec()
+        .getId();
   }
 
-  private String create(HostConfig config, String node, List<String> command)
+  private CreateContainerCmd creation(HostConfig config, String node, List<String> command)
       throws EnvironmentException {
     return client
         .createContainerCmd(image())
         .withLabels(labels.of(node, Labels.NETWORK))
         .withEntrypoint(command)
-        .withHostConfig(config)
-        .exec()
-        .getId();
+        .withHostConfig(config);
   }
 
   private String start(HostConfig config, String node, List<String> command) {
+    return start(config, node, command, UnaryOperator.identity());
+  }
+
+  private String start(
+      HostConfig config,
+      String node,
+      List<String> command,
+      UnaryOperator<CreateContainerCmd> change) {
     try {
-      String helper = create(config, node, command);
+      String helper = change.apply(creation(config, node, command)).exec().getId();
       try {
         client.startContainerCmd(helper).exec();
       } catch (RuntimeException e) {
