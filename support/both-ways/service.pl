@@ -26,11 +26,11 @@ if ($job eq 'connect-once') {
     my (undef, undef, undef, undef, @all) = gethostbyname 'web';
     break_down 'the connection to db is lost' if inet_aton($ENV{HOSTNAME}) eq (sort @all)[-1];
 } elsif ($job eq 'poll') {    # Keeps the last address, as a cache of names does.
-    for (my $address;; sleep 2) {
+    for (my $address;; sleep 1) {
         $address = inet_aton('db') // $address // next;
-        socket my $socket, AF_INET, SOCK_STREAM, 0;
-        next if connect $socket, sockaddr_in(80, $address);
-        die "$!\n" if $value eq 'strictly' && !$!{ECONNREFUSED};
+        # How long one attempt hangs on Docker is chance: it depends on the age of the ARP entry.
+        next if IO::Socket::INET->new(PeerAddr => inet_ntoa($address) . ':80', Timeout => 4);
+        die "$!\n" if $value eq 'strictly' && $!{EHOSTUNREACH};
     }
 } elsif ($job eq 'ping') {
     my $db = db();

@@ -2,4 +2,4 @@ services:
   store:
     init: true
     ports: ["8080"]
-    volumes: ["./tests:/tests:ro"]
+    volumes: ["./tests:/tests:ro", "/data"]

@@ -69,6 +69,12 @@ public record RunStore(Path root) {
     return run;
   }
 
+  /** Points the link {@code latest} of another name at a run of this store. */
+  public void linkAsLatest(String trialName, RunDirectory run) throws IOException {
+    Path trial = Files.createDirectories(root.resolve(RunName.checkTrialName(trialName)));
+    link(trial, trial.relativize(run.path()));
+  }
+
   private static RunDirectory claim(Path trial, String trialName, Instant started)
       throws IOException {
     for (int i = 0; i < CLAIMS_MAX; i++) {

@@ -31,7 +31,7 @@ class LostWorkTests {
             folder.resolve("more.yml"),
             "services: {worker: {command: perl /worker.pl %s}}".formatted(variant));
     String command =
-        "explore --on=%s --compose=../support/planted/queue.yml,%s --services=worker --nemesis=action:restart --seeds=1 --seed=1 --threads=1 --set=recovery-limit=5s --store=%s"
+        "explore --on=%s --compose=../support/planted/queue.yml,%s --services=worker --nemesis=action:restart --seeds=2 --stop-after=1 --seed=1 --threads=1 --set=recovery-limit=5s --store=%s"
             .formatted(on, more, folder);
     return Result.of(
         Stream.concat(Stream.of(command.split(" ", -1)), settings.stream().map("--set="::concat))

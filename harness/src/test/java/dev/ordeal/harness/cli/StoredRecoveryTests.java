@@ -83,7 +83,7 @@ class StoredRecoveryTests {
     assertThat(result.out()).contains("NEVER", "nothing new");
     assertThat(
             StoredFieldsTests.fields(
-                Release.onlyRun(directory, "searches/test-commands").resolve("search.json")))
+                directory.resolve("searches/test-commands/latest/search.json")))
         .containsAll(
             StoredFieldsTests.fields(search.resolve("search.json")).stream()
                 .filter(field -> !field.contains("/pause"))

@@ -148,6 +148,14 @@ final class SearchRunner {
         hasSameCourse &= !sample.took(each);
       }
     }
+    return confirmWith(plan, hasSameCourse, sample, listener);
+  }
+
+  private RunOutcome confirmWith(
+      TrialPlan plan, boolean hasSameCourse, Sample sample, SearchListener listener)
+      throws TrialException {
+    RunOutcome seen = sample.outcome();
+    Strategy.Choice trial = sample.trial();
     Optional<Trace> trace =
         hasSameCourse ? seen.run().map(SimulatedTrial::trace) : Optional.empty();
     Optional<SearchListener.Repeat> second = listener.repeat(trial.path(), seen, plan, trace);
@@ -169,8 +177,22 @@ final class SearchRunner {
               : seen;
       return checked.equals(seen) ? again : checked;
     }
-    return seen.isStall() && !late.isEmpty() && second.get().outcome().failure().isEmpty()
-        ? second.get().outcome()
+    if (seen.isStall() && !late.isEmpty() && second.get().outcome().failure().isEmpty()) {
+      return second.get().outcome();
+    }
+    // Without slowed polling a walk takes another course, on which a real failure often does not
+    // show.
+    boolean needsItsTiming =
+        second.isPresent()
+            && trial.path().kind() != SeedPath.Kind.CELL
+            && sample.took(SearchShortcut.WORLD)
+            && SearchShortcut.WORLD.isIn(seen.plan())
+            && !SearchShortcut.WORLD.isIn(plan)
+            && check.dependence(
+                    SearchShortcut.WORLD::without, seen.scenario(), seen.failure().orElseThrow())
+                != ShortcutCheck.Dependence.NEEDED;
+    return needsItsTiming
+        ? confirmWith(seen.plan(), !seen.isStall(), sample, listener)
         : check.outcome(sample, RunOutcome::unconfirmed, listener);
   }
 

@@ -12,7 +12,9 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioVariants;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -225,16 +227,22 @@ record ShortcutCheck(
    */
   Dependence dependence(UnaryOperator<TrialPlan> without, Scenario scenario, Failure failure)
       throws TrialException {
-    int runs = 0;
+    List<Scenario> passed = new ArrayList<>();
     for (int failed = 0; failed < FAILURES; ) {
-      Scenario variant = ScenarioVariants.withSameTiming(scenario, ++runs, 1);
-      failed += shows(variant, failure) ? 1 : 0;
-      if (runs - failed == FAILURES) {
+      Scenario variant = ScenarioVariants.withSameTiming(scenario, failed + passed.size() + 1, 1);
+      if (!shows(variant, failure)) {
+        passed.add(variant);
+      } else if (shows(variant.with(without.apply(variant.plan())), failure)) {
+        return Dependence.NONE;
+      } else {
+        failed++;
+      }
+      if (passed.size() == FAILURES) {
         return Dependence.TOO_RARE;
       }
     }
-    for (int number = 0; number <= runs; number++) {
-      Scenario variant = ScenarioVariants.withSameTiming(scenario, number, 1);
+    passed.add(ScenarioVariants.withSameTiming(scenario, 0, 1));
+    for (Scenario variant : passed) {
       if (shows(variant.with(without.apply(variant.plan())), failure)) {
         return Dependence.NONE;
       }

@@ -114,7 +114,7 @@ public final class ClusterSearch {
     times = new SearchTimes(progress.preparation());
     triedEarlier =
         plan.corpus().isEmpty() ? List.of() : new SeedFile(plan.corpus().get().path(), "").tried();
-    directory = SearchRecord.createDirectory(plan.store(), plan.name());
+    directory = plan.createDirectory();
     SharedFiles.willStoreIn(plan.store());
     end = Deadline.after(hasBudget() ? plan.bounds().time() : Durations.LONGEST, interrupted);
   }

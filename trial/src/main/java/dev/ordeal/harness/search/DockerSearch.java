@@ -80,7 +80,7 @@ final class DockerSearch {
             interrupted);
     begin(plan.stack().orElseThrow());
     failures = new DockerFailures(plan);
-    directory = SearchRecord.createDirectory(plan.store(), plan.name());
+    directory = plan.createDirectory();
   }
 
   private void begin(ComposeTarget stack) {

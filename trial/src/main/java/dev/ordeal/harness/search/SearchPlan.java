@@ -9,6 +9,11 @@ import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.RunStore;
+import dev.ordeal.report.search.SearchRecord;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,10 +118,25 @@ public record SearchPlan(
     return stack().filter(any -> name.equals(nameOf(space))).map(ComposeTarget::files).orElse(name);
   }
 
+  private static final String RECOVERY = "recovery";
+
+  /**
+   * Claims the folder of this search. Scripts may still look for a recovery table under its earlier
+   * name.
+   */
+  RunDirectory createDirectory() throws IOException {
+    RunDirectory directory = SearchRecord.createDirectory(store, name);
+    if (name.equals(RECOVERY)) {
+      new RunStore(store.resolve(SearchRecord.FOLDER))
+          .linkAsLatest(TestCommandsTarget.NAME, directory);
+    }
+    return directory;
+  }
+
   /** Returns the usual name of a search in the run store. */
   public static String nameOf(ExplorationSpace space) {
     if (RecoveryStrategy.hasOnlyTable(space)) {
-      return "recovery";
+      return RECOVERY;
     }
     String name =
         space

@@ -111,11 +111,7 @@ class ShortcutSearchTests {
     SearchRecord search = search(with);
 
     assertThat(commands).isEmpty();
-    assertThat(said)
-        .filteredOn(line -> line.startsWith("seed "))
-        .first()
-        .asString()
-        .contains("suspected failure");
+    assertThat(said).anyMatch(line -> line.startsWith("suspected: "));
     assertThat(search.outcome()).isEqualTo(SearchRecord.Outcome.PASSED);
     assertThat(search.tried().trials()).isEqualTo(2);
     assertThat(search.notes()).hasSize(2).last().asString().contains("items of its plan");
