@@ -79,7 +79,7 @@ class DiagnosisTests {
   poll strictly | --nemesis=kill --seeds=3                                                | 1 | No route to host
   ping 5000     | --nemesis=partition --seeds=1                                           | 1 | Connection timed out
   drain 15      | --nemesis=action:restart --services=web --seeds=1                       | 1 | found a stale lock
-  drain 5       | --nemesis=action:restart --services=web --seeds=2 --set=no-downtime=true | 0 | No request was under way
+  drain 5       | --nemesis=action:restart --services=web --seeds=2 --set=no-downtime=true | 2 | No request was under way
   """)
   void each_bug_has_its_own_evidence(String job, String options, int exitCode, String words)
       throws IOException {

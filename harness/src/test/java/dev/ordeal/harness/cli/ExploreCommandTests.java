@@ -78,7 +78,7 @@ class ExploreCommandTests {
     Result result = run("explore", "--seed", "1", "--seeds", "40", "--time-limit", "5m");
 
     assertThat(result.out())
-        .contains("trials run for up to 5m; on top of that: shrinking")
+        .contains("trials run for up to 5m; on top of that: about 2m to shrink")
         .containsPattern(
             """
             result: nothing found in 40 trials, too few to rule out a rare bug

@@ -111,17 +111,19 @@ class RecoveryVerdictTests {
         Arguments.of(tests("((runs < 5)) && bash /app/smoke.sh"), kills, 2, "rate-limited"),
         Arguments.of(
             WORKER.formatted("sleep 9999", "always"),
-            "--services=worker --nemesis=action:restart --seeds=1",
+            "--services=worker --nemesis=action:restart --seeds=2",
             0,
             "nothing found"),
         Arguments.of("web: {}", "--nemesis=kill --seeds=3", 2, "A pass needs 4 cells"),
-        Arguments.of("web: {}", "--nemesis=action:restart --seeds=2", 0, "restart +new address\n"),
+        Arguments.of("web: {}", "--nemesis=action:restart --seeds=4", 0, "restart +replace\n"),
         Arguments.of(
             "tests: {environment: {PATH: /nowhere}, command: /bin/bash /app/smoke.sh}",
             kills,
             0,
             "nothing found"),
-        Arguments.of(WORKER.formatted("sleep 90", "no"), kills, 0, "faults spare tests, worker"));
+        Arguments.of(WORKER.formatted("sleep 20", "no"), kills, 0, "so it counts as a job"),
+        Arguments.of(
+            WORKER.formatted("sleep 90", "no"), "--nemesis=kill --seeds=6", 0, "nothing found"));
   }
 
   @ParameterizedTest
@@ -154,7 +156,7 @@ class RecoveryVerdictTests {
     Result result = explore(services, "--nemesis=kill --seeds=2 --known=" + known);
 
     assertThat(result.out())
-        .containsPattern("new .* service other")
+        .contains("FAILED  web does not recover after other is killed")
         .containsPattern("known .* service counter");
     assertThat(result.exitCode()).isOne();
   }

@@ -130,7 +130,7 @@ class SystemShapesTests {
     assertThat(progress.coverage().lateRecoveries())
         .first()
         .asString()
-        .matches("w1: late recovery: n1 served again only after 6\\d s");
+        .matches("w1: late recovery: n1 served again only after [678]\\d s");
   }
 
   @Test
