@@ -6,6 +6,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The files with which a {@link Layer} begins. They are read where they are, and never changed. A
@@ -24,6 +26,9 @@ import java.util.function.UnaryOperator;
 final class LowerFiles {
   private static final List<Integer> TYPES = List.of(Inode.S_IFREG, Inode.S_IFDIR, Inode.S_IFLNK);
   private static final int OTHERS_WRITE = 2;
+
+  /** Most programs miss a few files in large folders, which cost more to list. */
+  private static final int MISSES_BEFORE_LISTING = 2_000;
 
   /** A file that has not been copied. */
   record Original(RealPath path, long size, Permissions permissions, OptionalLong changedNanos) {}
@@ -42,6 +47,15 @@ final class LowerFiles {
 
   /** Only names in these are looked up, so the real kernel follows no link. */
   private final Set<RealPath> folders = new HashSet<>();
+
+  /**
+   * The names in folders where a look-up has failed. Ruby tries hundreds of folders for each file
+   * that it loads, and a failed system call costs an exception.
+   */
+  private final Map<RealPath, Set<RealPath>> listings = new HashMap<>();
+
+  private boolean isOfImage;
+  private int misses;
 
   private LowerFiles(RealPath top, Path source, View view, Predicate<Path> hidden) {
     this.hidden = hidden;
@@ -76,7 +90,9 @@ final class LowerFiles {
                   new Owner(given.user(), given.group())),
               OptionalLong.of(TimeUnit.SECONDS.toNanos(given.modifiedSeconds())));
         };
-    return Optional.of(new LowerFiles(top, source, view, any -> false));
+    LowerFiles files = new LowerFiles(top, source, view, any -> false);
+    files.isOfImage = true;
+    return Optional.of(files);
   }
 
   /**
@@ -135,6 +151,10 @@ final class LowerFiles {
     if (copied.contains(name) || !(name.equals(top) || folders.contains(name.parent()))) {
       return Optional.empty();
     }
+    Set<RealPath> listed = name.equals(top) ? null : listings.get(name.parent());
+    if (listed != null && !listed.contains(name)) {
+      return Optional.empty();
+    }
     RealPath original = original(name);
     lookedFor.add(original);
     if (!name.equals(top) && !folders.contains(name) && hidden.test(original.toPath(source))) {
@@ -148,6 +168,10 @@ final class LowerFiles {
     } catch (AccessDeniedException e) {
       throw e;
     } catch (FileSystemException missing) {
+      if (isOfImage && !name.equals(top) && ++misses > MISSES_BEFORE_LISTING) {
+        RealPath folder = name.parent();
+        listings.put(folder, names(folder).stream().map(folder::child).collect(Collectors.toSet()));
+      }
       return Optional.empty();
     }
     int mode = (int) real.get("mode");

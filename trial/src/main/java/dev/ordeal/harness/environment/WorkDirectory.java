@@ -123,6 +123,11 @@ public final class WorkDirectory {
     return found;
   }
 
+  /** Deletes it and its only file also after Ctrl-C, which ends threads before they can. */
+  public void deleteAtExitWith(Path file) {
+    Stream.of(root, root.resolve(OWNER), file).forEach(path -> path.toFile().deleteOnExit());
+  }
+
   /** Returns the directory itself. */
   public Path path() {
     return root;

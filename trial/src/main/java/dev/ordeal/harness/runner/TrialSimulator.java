@@ -301,6 +301,7 @@ public final class TrialSimulator implements AutoCloseable {
     WorkDirectory directory = WorkerHost.newFolder("trial");
     try {
       Path history = directory.path().resolve("history.jsonl");
+      directory.deleteAtExitWith(history);
       WorkerChannel.Searched answer =
           worker.call(
               new WorkerChannel.Search(trial, history.toString(), keepsClasses()),
