@@ -1,10 +1,10 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.report.NodeNames;
 import java.io.PrintWriter;
@@ -22,13 +22,14 @@ final class ProgressLine implements TrialListener {
 
   private static final long OF_STACK_NANOS = 120_000_000_000L;
 
-/** How often the details of a step before the trial are printed where there is no terminal. */
+  /** How often the details of a step before the trial are printed where there is no terminal. */
   private static final long DETAIL_EVERY_NANOS = 15_000_000_000L;
 
   private final PrintWriter out;
   private final LiveLine line;
   private String limit = "";
-  private boolean hasLeaders = true; private boolean isStack;
+  private boolean hasLeaders = true;
+  private boolean isStack;
   private NodeNames names = NodeNames.NONE;
   private Progress last;
   private Progress printed;
@@ -55,8 +56,14 @@ final class ProgressLine implements TrialListener {
     limit = walks ? "" : "/" + plan.timeLimit().toSeconds() + " s";
     names = ServicesTarget.namesOf(plan.target());
     isStack = Judge.of(plan.target()) == Judge.TESTS;
-hasLeaders = !isStack && plan.target().messageProgram().isEmpty();
-if (isStack) { line.say("%s on %s, seed %s%nin %s".formatted(plan.target().description(), plan.environment().name(), plan.seed(), directory)); return; }
+    hasLeaders = !isStack && plan.target().messageProgram().isEmpty();
+    if (isStack) {
+      line.say(
+          "%s on %s, seed %s%nin %s"
+              .formatted(
+                  plan.target().description(), plan.environment().name(), plan.seed(), directory));
+      return;
+    }
     out.printf(
         Locale.ROOT,
         "trial %s: %d %s node%s on %s, %s, %d clients%s, nemesis %s%s, seed %d%n",
@@ -98,7 +105,9 @@ if (isStack) { line.say("%s on %s, seed %s%nin %s".formatted(plan.target().descr
         || printed == null
         || !printed.phase().equals(now.phase())
         || !printed.inForce().equals(now.inForce())
-        || now.elapsedNanos() - printed.elapsedNanos() >= (isStack ? OF_STACK_NANOS : EVERY_NANOS)) { line.show(line(now));
+        || now.elapsedNanos() - printed.elapsedNanos()
+            >= (isStack ? OF_STACK_NANOS : EVERY_NANOS)) {
+      line.show(line(now));
       printed = now;
     }
     last = now;

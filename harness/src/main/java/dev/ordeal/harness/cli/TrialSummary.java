@@ -1,13 +1,13 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.target.Judge;
-import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.VerdictJson;
 import dev.ordeal.harness.FailureMessage;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.target.Judge;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.RunDirectory;
@@ -35,10 +35,15 @@ record TrialSummary(TrialPlan plan, TrialResult result, Availability availabilit
     text.append(Terminal.out().verdict(result.verdict().status())).append(": ");
     FailureMessage.lines(result.verdict()).forEach(line -> text.append(line).append('\n'));
     if (Judge.of(plan.target()) == Judge.TESTS) {
-RecoveryResult.in(result.history()).map(RecoveryResult::details).ifPresent(details -> {
-details.diagnoses().forEach(each -> text.append(each.text().indent(2)));
-details.caveats().forEach(each -> text.append("note: ").append(each).append('\n')); }); }
-text.append(availability.line()).append('\n');
+      RecoveryResult.in(result.history())
+          .map(RecoveryResult::details)
+          .ifPresent(
+              details -> {
+                details.diagnoses().forEach(each -> text.append(each.text().indent(2)));
+                details.caveats().forEach(each -> text.append("note: ").append(each).append('\n'));
+              });
+    }
+    text.append(availability.line()).append('\n');
     long failed = availability.faults().stream().filter(each -> failed(each.fault())).count();
     text.append(someFaults(failed, "not (fully) injected; the report says which"));
     text.append(someFaults(faultsNotSeen() - failed, "could not be observed; the report says why"));

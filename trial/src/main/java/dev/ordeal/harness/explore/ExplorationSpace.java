@@ -523,7 +523,10 @@ public record ExplorationSpace(
           .filter(target.settings()::isGiven)
           .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
     }
-    settings.remove(PLANT); if (isStack) { settings.remove(ComposeTarget.SERVING); }
+    settings.remove(PLANT);
+    if (isStack) {
+      settings.remove(ComposeTarget.SERVING);
+    }
     if (ComposeTarget.of(target).isPresent()) {
       ComposeTarget.RECORDED.forEach(settings::remove);
       for (String option : ComposeTarget.OPTIONS) {

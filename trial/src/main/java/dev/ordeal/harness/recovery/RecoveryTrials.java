@@ -109,7 +109,9 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
     }
     switch (round(number)) {
       case IDLE -> {}
-      case UNDISTURBED -> { return new Walk.Listed(undisturbedSteps(cell(number), limit), true); }
+      case UNDISTURBED -> {
+        return new Walk.Listed(undisturbedSteps(cell(number), limit), true);
+      }
       case AMID_TESTS, AT_EVENT -> steps.addAll(0, List.of(new WalkStep.RunSuite(false), pause));
       case TWICE -> {
         steps.add(pause);
@@ -134,10 +136,14 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
   }
 
   /** Returns the steps of the round {@link Round#UNDISTURBED}. */
-public List<WalkStep> undisturbedSteps(Cell cell, Duration limit) {
-return Stream.concat(steps(cell).stream().filter(step -> !(step instanceof WalkStep.RunSuite)), Stream.of(new WalkStep.Wait(limit.toNanos()))).toList(); }
+  public List<WalkStep> undisturbedSteps(Cell cell, Duration limit) {
+    return Stream.concat(
+            steps(cell).stream().filter(step -> !(step instanceof WalkStep.RunSuite)),
+            Stream.of(new WalkStep.Wait(limit.toNanos())))
+        .toList();
+  }
 
-public List<WalkStep> steps(Cell cell) {
+  public List<WalkStep> steps(Cell cell) {
     return cell.fault.steps(cell.service, services);
   }
 }

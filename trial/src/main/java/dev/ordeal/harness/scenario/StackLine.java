@@ -1,12 +1,12 @@
 package dev.ordeal.harness.scenario;
 
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import java.util.Optional;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.workload.settings.Settings;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,8 +25,9 @@ record StackLine(Map<String, Object> ofTarget, Map<String, Object> ofWorkload) {
     all.forEach(
         (name, value) ->
             (limits.find(name).isPresent() ? line.ofWorkload : line.ofTarget).put(name, value));
-    Optional.ofNullable(all.get("services")).ifPresent(nodes -> line.ofTarget.putIfAbsent(ComposeTarget.SERVING, nodes));
-return line;
+    Optional.ofNullable(all.get("services"))
+        .ifPresent(nodes -> line.ofTarget.putIfAbsent(ComposeTarget.SERVING, nodes));
+    return line;
   }
 
   static Map<String, Object> of(TrialPlan plan) {

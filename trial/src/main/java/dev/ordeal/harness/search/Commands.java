@@ -70,7 +70,8 @@ public record Commands(
   private static String ofDocker(ExplorationSpace space) {
     Map<String, Object> settings = new LinkedHashMap<>(space.target().settings().changes());
     settings.putAll(space.workload().settings().changes());
-    settings.remove(ComposeTarget.ON_DOCKER); settings.remove(ComposeTarget.SERVING);
+    settings.remove(ComposeTarget.ON_DOCKER);
+    settings.remove(ComposeTarget.SERVING);
     ComposeTarget.RECORDED.forEach(settings::remove);
     settings.values().removeIf(HostAccess.ON_HOST::equals);
     return Secrets.masked(settings).entrySet().stream()

@@ -64,10 +64,13 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   /** The setting that names the {@link TestSuite}. It decides which services are nodes. */
   public static final String TESTS = "tests";
 
-  /** The setting that names the services with clients. Under ordinary tests it only says that the roles are known. */
-public static final String SERVING = "client-services";
+  /**
+   * The setting that names the services with clients. Under ordinary tests it only says that the
+   * roles are known.
+   */
+  public static final String SERVING = "client-services";
 
-/** The setting that says that nothing was prepared for the simulator. */
+  /** The setting that says that nothing was prepared for the simulator. */
   public static final String ON_DOCKER = "on-docker";
 
   /** How long a migration may take. */
@@ -189,7 +192,9 @@ public static final String SERVING = "client-services";
         with(
             Map.of(
                 ComposeSettings.NODES.name(),
-                nodes, SERVING, nodes,
+                nodes,
+                SERVING,
+                nodes,
                 ComposeSettings.JOBS.name(),
                 Stream.concat(jobs().stream(), ended.stream())
                     .distinct()

@@ -77,7 +77,11 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
               target.with(
                   Map.of(ComposeTarget.TESTS, target.suiteChoice().guess(target.settings()))));
     }
-    if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isPresent()) { return target.withJobs(target.stack().likelyJobs().stream().filter(job -> target.services().stream().noneMatch(each -> each.name().equals(job))).toList());
+    if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isPresent()) {
+      return target.withJobs(
+          target.stack().likelyJobs().stream()
+              .filter(job -> target.services().stream().noneMatch(each -> each.name().equals(job)))
+              .toList());
     }
     List<String> tests =
         Stream.concat(target.stack().tests().stream(), target.suite().get().ownService().stream())
