@@ -24,7 +24,7 @@ class RecoveryTextTests {
                       new RecoveryCell(
                           "a-service",
                           "fault-" + (char) ('a' + number),
-                          RecoveryCell.State.values()[random.nextInt(7)],
+                          List.of(RecoveryCell.State.values()).get(random.nextInt(7)),
                           random.nextInt(999_999),
                           ""))
               .toList();

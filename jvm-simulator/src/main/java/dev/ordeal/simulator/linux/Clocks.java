@@ -24,6 +24,8 @@ final class Clocks {
   /** The latest time that a program has seen, which is ahead of a slow clock. */
   private long seen;
 
+  private int slowLooks;
+
   Clocks(Kernel kernel, HostClock clock) {
     this.kernel = kernel;
     this.clock = clock;
@@ -70,10 +72,21 @@ final class Clocks {
     kernel.park(deadline.isNever() ? Long.MAX_VALUE : until(deadline));
   }
 
+  /**
+   * Hears that a file was opened. At its start, .NET times ever more work until a microsecond has
+   * passed, which needs slower looks. Other programs go without, so that their stored scenarios
+   * keep their timing.
+   */
+  void opened(String path) {
+    if (path.endsWith("/libcoreclr.so")) {
+      slowLooks = SharedPages.MOST_LOOKS;
+    }
+  }
+
   /** Shows the time to the thread that runs next. */
   void publish() {
     seen = monotonic();
-    kernel.spawner().pages().setClocks(seen, wall(), SharedPages.MOST_LOOKS);
+    kernel.spawner().pages().setClocks(seen, wall(), SharedPages.MOST_LOOKS + slowLooks);
   }
 
   /** Lets the time pass that its looks at the clock have taken. */

@@ -165,6 +165,7 @@ final class FileCalls {
     }
     boolean follows = !has(flags, O_NOFOLLOW) && !has(flags, O_CREAT | O_EXCL);
     Location found = paths.resolve(call, path, follows);
+    call.kernel().clocks().opened(found.seen());
     if (found.unnamed().isPresent()) {
       return openAgain(call, found.unnamed().get(), has(flags, O_CLOEXEC));
     }

@@ -67,7 +67,8 @@ public record ConnectionChange(
             .filter(
                 each ->
                     sockets(earlier, client, List.of(each.remote().host())).contains(each)
-                        && !answered.contains(new Socket(each.remote(), each.local())))
+                        && !answered.contains(
+                            new Socket(/* local= */ each.remote(), /* remote= */ each.local())))
             .count();
     String lately = "in the last %s s".formatted(nanos / Watch.SECOND);
     if (recentAttempts(client, left) > 0) {

@@ -32,7 +32,9 @@ class EvidenceTests {
         new Traffic(
             "db",
             List.of(db),
-            answered.stream().map(each -> new Socket(each.remote(), each.local())).toList(),
+            answered.stream()
+                .map(each -> new Socket(/* local= */ each.remote(), /* remote= */ each.local()))
+                .toList(),
             Map.of()));
   }
 

@@ -69,8 +69,8 @@ final class Amd64Vdso {
         "b818000000", // mov eax, sched_yield
         "0f05", // syscall
         "498300" + HexFormat.of().toHexDigits((byte) nanos), // add qword [r8], nanos
-        "49817808" + number(SharedPages.LEFT_WHEN_SLOW), // cmp qword [r8+8], left when slow
-        "7f07", // jg over the next
+        "49817808" + number(SharedPages.MOST_LOOKS), // cmp qword [r8+8], most looks
+        "7e07", // jle over the next
         "498100" + number(SharedPages.SLOW_LOOK_NANOS), // add qword [r8], slow nanos
         "498b00", // mov rax, [r8]
         "31d2", // xor edx, edx

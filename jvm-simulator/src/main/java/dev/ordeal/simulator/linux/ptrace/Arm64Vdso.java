@@ -63,9 +63,9 @@ final class Arm64Vdso {
         0xd2800f88, // mov x8, sched_yield
         SVC,
         0xaa0b03e0, // mov x0, x11
-        0xf100015f | (SharedPages.LEFT_WHEN_SLOW << 10), // cmp x10, left when slow
+        0xf100015f | (SharedPages.MOST_LOOKS << 10), // cmp x10, most looks
         0xf940012a, // ldr x10, [x9]
-        0x5400004c, // b.gt over the next
+        0x5400004d, // b.le over the next
         0x9100014a | (SharedPages.SLOW_LOOK_NANOS << 10), // add x10, x10, slow nanos
         0x9100014a | (nanos << 10), // add x10, x10, nanos
         0xf900012a, // str x10, [x9]

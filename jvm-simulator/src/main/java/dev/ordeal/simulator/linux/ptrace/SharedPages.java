@@ -17,13 +17,7 @@ public final class SharedPages {
   /** A thread that only looks at the clock yields after so many looks. */
   public static final int MOST_LOOKS = 2_000;
 
-  /**
-   * After twenty looks without a system call, each takes {@link #SLOW_LOOK_NANOS} longer. A program
-   * that times ever more work until a microsecond has passed, as .NET does at its start, would
-   * otherwise never end.
-   */
-  static final int LEFT_WHEN_SLOW = MOST_LOOKS - 20;
-
+  /** A look takes this much longer while more than {@link #MOST_LOOKS} are left. */
   static final int SLOW_LOOK_NANOS = 1_000;
 
   private static final int MONOTONIC = 0x1000;

@@ -209,4 +209,10 @@ final class BorrowedContainers {
       workers.shutdown();
     }
   }
+
+  /** Lets no packet leave a node until it ends, and lets nothing answer in its place. */
+  void silence(String node) {
+    helpers.silenceOccupiers();
+    inNetwork(node, NodeNetwork.PROGRAM, "silence");
+  }
 }

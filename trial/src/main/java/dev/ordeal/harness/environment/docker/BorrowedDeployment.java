@@ -157,7 +157,7 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   @Override
   public CompletionStage<Evidence> silentKill(String node) {
-    borrowed.inNetwork(node, NodeNetwork.PROGRAM, "silence");
+    borrowed.silence(node);
     return cluster.kill(Set.of(node));
   }
 

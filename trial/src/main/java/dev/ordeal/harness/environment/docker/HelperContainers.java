@@ -24,6 +24,7 @@ final class HelperContainers {
   private final Labels labels;
   private final Images images;
   private String image;
+  private volatile boolean areOccupiersSilent;
 
   HelperContainers(Engine engine, Labels labels, LaunchProgress progress) {
     this.client = engine.client();
@@ -54,11 +55,25 @@ final class HelperContainers {
         command);
   }
 
-  /**
-   * Starts a container that only occupies the next free address of a network; returns its id. It
-   * must stay silent, since a reset would tell the peers of a vanished service that it is gone.
-   */
+  /** Starts a container that only occupies the next free address of a network; returns its id. */
   String occupy(String network, String node) {
+    return areOccupiersSilent
+        ? occupySilently(network, node)
+        : start(
+            HostConfig.newHostConfig().withNetworkMode(network),
+            node,
+            List.of("sleep", "infinity"));
+  }
+
+  /**
+   * A reset would tell the peers of a vanished service that it is gone. Otherwise an occupier
+   * should take their packets, which would else wait for the next container there.
+   */
+  void silenceOccupiers() {
+    areOccupiersSilent = true;
+  }
+
+  private String occupySilently(String network, String node) {
     HostConfig config =
         HostConfig.newHostConfig()
             .withNetworkMode(network)
