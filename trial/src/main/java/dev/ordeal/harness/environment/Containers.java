@@ -21,8 +21,8 @@ public interface Containers {
 
   String SDK_FILE = "sdk.jsonl";
 
-  /** How much of the end of a real program's output is kept. */
-  int OUTPUT_CHARS = 1 << 20;
+  /** How much of the end of a real program's output is kept. A list of items can be long. */
+  int OUTPUT_CHARS = 1 << 24;
 
   /** How many of the last lines of a container are searched for evidence. */
   int LOG_LINES = 50_000;

@@ -64,8 +64,8 @@ public record Recheck(
   public static final int RUNS = 40;
 
   /**
-   * After a failure at the first try, so many valid runs in a row are chance in 1 of 136 cases, if
-   * any rate of failure is equally likely.
+   * A bug that showed at the first try passes this many runs with a probability of 1 in 136, if all
+   * failure rates are equally likely.
    */
   private static final int RUNS_WITHOUT_COUNT = 15;
 

@@ -34,7 +34,7 @@ final class SearchTimes {
     present = next;
   }
 
-  /** Takes the time of repeats out of that of the trials, among which they ran. */
+  /** Repeats run between new trials, so this moves their time from that phase to their own. */
   synchronized void repeated(Duration time) {
     nanos.merge(Phase.REPEATS, time.toNanos(), Long::sum);
     nanos.merge(Phase.NEW_TRIALS, -time.toNanos(), Long::sum);

@@ -14,6 +14,9 @@ import java.util.function.Supplier;
 
 /** Runs ordinary tests, one run at a time, and records each of their commands. */
 final class SuiteRunner {
+  /** Every run stays in memory until the verdict. */
+  private static final int KEPT_CHARS = 1 << 20;
+
   private final Scheduler scheduler;
   private final CommandHistory history;
   private final List<PlacedCheck> parts;
@@ -42,7 +45,13 @@ final class SuiteRunner {
               limit,
               (output, error) -> {
                 next();
-                then.accept(new Observation(began, scheduler.now(), error, output, List.of()));
+                then.accept(
+                    new Observation(
+                        began,
+                        scheduler.now(),
+                        error,
+                        output.substring(Math.max(0, output.length() - KEPT_CHARS)),
+                        List.of()));
               });
         });
   }
