@@ -76,7 +76,8 @@ class RecoverySearchTests {
             "--set=tests=tests: bash -c ': </dev/tcp/counter/8000' && sleep 0.1");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(ExitCode.INVALID);
-    assertThat(result.out()).containsPattern("(before|after) .*: kill");
+    assertThat(Files.readString(folder.resolve("explore/latest/shrunk.scenario")))
+        .containsPattern("(before|after) .*: kill");
   }
 
   @Test
@@ -97,7 +98,7 @@ class RecoverySearchTests {
   @Test
   @Tag("nightly")
   void the_fixed_sample_survives_each_fault_when_idle_amid_tests_and_at_an_event() {
-    Result result = explore(FIXED, "--seeds=66", "--time-limit=20m");
+    Result result = explore(FIXED, "--seeds=84", "--time-limit=20m");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(ExitCode.VALID);
   }
