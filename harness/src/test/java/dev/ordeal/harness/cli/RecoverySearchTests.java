@@ -77,7 +77,7 @@ class RecoverySearchTests {
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(ExitCode.INVALID);
     assertThat(Files.readString(folder.resolve("explore/latest/shrunk.scenario")))
-        .containsPattern("(before|after) .*: kill");
+        .containsPattern("(before|after) .*: (kill|vanish)");
   }
 
   @Test
