@@ -60,7 +60,7 @@ public record Liveness(Settings settings) {
           ValueType.duration(),
           Duration.ofMinutes(3),
           "After how long a silent cluster has stalled");
-  private static final Setting<OnStall> ON_STALL =
+  public static final Setting<OnStall> ON_STALL =
       new Setting<>(
           "onStall", ValueType.oneOf(OnStall.class), OnStall.WAIT, "What a stall leads to");
 

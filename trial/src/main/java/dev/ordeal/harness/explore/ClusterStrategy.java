@@ -47,7 +47,7 @@ final class ClusterStrategy implements Strategy {
 
   @Override
   public void took(SeedPath path, Duration time) {
-    plan.filter(any -> path.kind() != SeedPath.Kind.CELL).ifPresent(each -> each.took(path, time));
+    planOf(path).ifPresent(each -> each.took(path, time));
   }
 
   @Override
@@ -58,7 +58,7 @@ final class ClusterStrategy implements Strategy {
   @Override
   public void learn(SeedPath path, SimulatedTrial run) {
     corpus.add(path, run.footprint());
-    plan.filter(any -> path.kind() != SeedPath.Kind.CELL).ifPresent(each -> each.learn(path, run));
+    planOf(path).ifPresent(each -> each.learn(path, run));
   }
 
   @Override
@@ -69,5 +69,9 @@ final class ClusterStrategy implements Strategy {
   @Override
   public boolean isFixed(String setting) {
     return space.world().containsKey(setting);
+  }
+
+  private Optional<CoveragePlan> planOf(SeedPath path) {
+    return path.kind() == SeedPath.Kind.CELL ? Optional.empty() : plan;
   }
 }

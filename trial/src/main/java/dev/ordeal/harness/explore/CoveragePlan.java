@@ -212,7 +212,7 @@ public final class CoveragePlan {
     return trial.path.walks()
         ? !trial.items.contains(PlanItem.LARGE_LOAD)
             || (areCostlyDue(bounds) && lengths.affordable(bounds) >= 60)
-        : !lengths.areDear(bounds);
+        : !lengths.areTooSlow(bounds);
   }
 
   /**

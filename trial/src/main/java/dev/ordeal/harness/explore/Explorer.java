@@ -313,17 +313,14 @@ public final class Explorer {
       }
       return;
     }
-    long begun = System.nanoTime();
-    Predicate<RunOutcome> isDoubtful =
-        seen -> {
-          long took = System.nanoTime() - begun;
-          strategy.took(trial.path(), Duration.ofNanos(took));
+    Consumer<Duration> took =
+        time -> {
+          strategy.took(trial.path(), time);
           synchronized (this) {
-            longestTrialNanos = Math.max(longestTrialNanos, took);
+            longestTrialNanos = Math.max(longestTrialNanos, time.toNanos());
           }
-          return isToReport(trial, seen);
         };
-    settle(trial, runner.run(trial, isDoubtful, trialListener));
+    settle(trial, runner.run(trial, took, seen -> isToReport(trial, seen), trialListener));
   }
 
   private synchronized boolean isLastWithoutFinding() {

@@ -78,7 +78,9 @@ public final class FailureStore {
   }
 
   /**
-   * A stored run and its plan. Shrinking begins at the outcome, which may be that of a cheaper run.
+   * A stored run and its plan.
+   *
+   * @param outcome where shrinking begins; usually the first run, whose shortcuts make that cheaper
    */
   private record Stored(RunDirectory run, TrialPlan plan, RunOutcome outcome) {}
 
@@ -186,7 +188,7 @@ public final class FailureStore {
   }
 
   /**
-   * Runs a suspect under another plan, and keeps that run if it fails in the same way.
+   * Runs a suspect under another plan, and keeps that run if it fails.
    *
    * @param trace what the run should repeat; empty if it has another timing or length
    */
@@ -200,7 +202,7 @@ public final class FailureStore {
     TrialSimulator.StoredTrial again =
         simulator.storeSecond(named(path, plan), trace, suspect.run().orElseThrow().footprint());
     RunOutcome outcome = RunOutcome.of(plan, again.trial());
-    if (outcome.shows(suspect.failure().orElseThrow())) {
+    if (outcome.failure().isPresent()) {
       RunOutcome start =
           RecoveryStrategy.isMinimal(space, path)
               ? outcome
@@ -212,7 +214,9 @@ public final class FailureStore {
           new Stored(
               again.result().run(),
               plan,
-              start.shows(outcome.failure().orElseThrow()) ? start : outcome));
+              outcome.shows(suspect.failure().orElseThrow()) && start.shows(outcome.failure().get())
+                  ? start
+                  : outcome));
       write(path, new Shrinker.Shrunk(outcome.scenario(), outcome, false), UNFINISHED);
     }
     return new SearchListener.Repeat(outcome, again.result());

@@ -1,7 +1,9 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.scenario.RunOutcome;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -28,5 +30,14 @@ record Sample(Strategy.Choice trial, RunOutcome outcome, Set<Shortcut> used) {
 
   boolean isValid() {
     return outcome.isValid();
+  }
+
+  /** Returns it without the shortcuts that another plan turns off. */
+  Sample under(TrialPlan plan) {
+    Set<Shortcut> left = new HashSet<>(used);
+    SearchShortcut.allowedBy(outcome.plan()).stream()
+        .filter(each -> !each.isIn(plan))
+        .forEach(each -> left.remove(each.reported));
+    return new Sample(trial, outcome, left);
   }
 }

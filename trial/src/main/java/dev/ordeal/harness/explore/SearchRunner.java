@@ -3,20 +3,24 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.Doubt;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.walk.WalkStep;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -79,15 +83,25 @@ final class SearchRunner {
   /**
    * Runs a trial without waiting for a late recovery.
    *
+   * @param took told the real time of the first run of programs
    * @param isDoubtful whether an outcome counts only once it has been checked without shortcuts
    */
-  RunOutcome run(Strategy.Choice trial, Predicate<RunOutcome> isDoubtful, SearchListener listener)
+  RunOutcome run(
+      Strategy.Choice trial,
+      Consumer<Duration> took,
+      Predicate<RunOutcome> isDoubtful,
+      SearchListener listener)
       throws TrialException {
     if (!SimEnvironment.runsJavaPrograms(trial.plan().target())) {
       return RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(check.simulator()));
     }
+    long begun = System.nanoTime();
     Sample sample = among(abortable, () -> first(trial, listener));
     RunOutcome seen = sample.outcome();
+    took.accept(Duration.ofNanos(System.nanoTime() - begun));
+    if (isExcused(trial, seen)) {
+      return seen;
+    }
     if (isDoubtful.test(seen)
         || shortcuts.doubtsStart(sample)
         || seen.run().filter(check.isAbandoned()).isPresent()) {
@@ -95,9 +109,10 @@ final class SearchRunner {
         return among(neededForPass, () -> check.outcome(sample, RunOutcome::unconfirmed, listener));
       }
       listener.suspected(trial.path(), seen);
+      Work<RunOutcome> confirmation = () -> confirm(sample, isDoubtful, listener);
       return seen.isStall()
-          ? examineStall(seen, () -> confirm(sample, listener))
-          : confirmations.timing(() -> confirm(sample, listener));
+          ? examineStall(trial, seen, confirmation)
+          : confirmations.timing(confirmation);
     }
     shortcuts.add(sample);
     return seen;
@@ -126,74 +141,79 @@ final class SearchRunner {
    * One run without shortcuts usually decides. Only if it disagrees is each shortcut examined by
    * itself.
    */
-  private RunOutcome confirm(Sample sample, SearchListener listener) throws TrialException {
-    RunOutcome seen = sample.outcome();
-    Strategy.Choice trial = sample.trial();
-    if (seen.run().isEmpty()) {
-      return check.outcome(sample, RunOutcome::unconfirmed, listener);
-    }
-    Optional<RunOutcome> excused = seen.isStall() ? excusedByWindow(trial, seen) : Optional.empty();
-    if (excused.isPresent()) {
-      return excused.get();
-    }
-    // A cell is not shrunk, and in its scenario a shortcut could hide a later fix. A whole walk
-    // costs too much on the image's JVM.
-    boolean isCell = trial.path().kind() == SeedPath.Kind.CELL;
-    TrialPlan plan = seen.plan();
-    boolean hasSameCourse = !seen.isStall();
-    for (SearchShortcut each : SearchShortcut.allowedBy(plan)) {
-      if (!check.isFixed(each)
-          && (isCell || (sample.took(each) && each != SearchShortcut.HOSTED_JAVA))) {
-        plan = each.without(plan);
-        hasSameCourse &= !sample.took(each);
-      }
-    }
-    return confirmWith(plan, hasSameCourse, sample, listener);
-  }
-
-  private RunOutcome confirmWith(
-      TrialPlan plan, boolean hasSameCourse, Sample sample, SearchListener listener)
+  private RunOutcome confirm(Sample sample, Predicate<RunOutcome> isNew, SearchListener listener)
       throws TrialException {
     RunOutcome seen = sample.outcome();
-    Strategy.Choice trial = sample.trial();
+    Failure failure = seen.failure().orElseThrow();
+    TrialPlan exact = check.planToConfirm(sample);
+    Optional<RunOutcome> again = repeat(sample, exact, listener);
+    if (again.isPresent() && replaces(again.get(), failure) && isNew.test(again.get())) {
+      listener.note(sample.trial().path(), "failed in another way without shortcuts");
+      return check.onOwnJvms(sample.under(exact), again.get(), RunOutcome::of, listener);
+    }
+    // Without slowed polling a walk takes another course, which often misses a real failure.
+    if (again.isPresent()
+        && !decides(again.get(), failure)
+        && sample.trial().path().kind() != SeedPath.Kind.CELL
+        && SearchShortcut.WORLD.isIn(seen.plan())
+        && !SearchShortcut.WORLD.isIn(exact)
+        && check.dependence(SearchShortcut.WORLD::without, seen.scenario(), failure)
+            != ShortcutCheck.Dependence.NEEDED) {
+      again = repeat(sample, seen.plan(), listener);
+    }
+    if (again.isEmpty() || !decides(again.get(), failure)) {
+      return check.outcome(sample, RunOutcome::unconfirmed, listener);
+    }
+    if (!again.get().shows(failure)) {
+      return again.get();
+    }
+    awaited.add(sample.trial().path());
+    RunOutcome checked =
+        check.onOwnJvms(sample.under(again.get().plan()), seen, RunOutcome::of, listener);
+    return checked.equals(seen) ? again.get() : checked;
+  }
+
+  /** Returns whether a repeat shows the suspect, or that its stall was a late recovery. */
+  private static boolean decides(RunOutcome again, Failure suspect) {
+    return again.shows(suspect)
+        || (suspect.isStall() && again.failure().isEmpty() && !lateRecoveries(again).isEmpty());
+  }
+
+  /** Returns whether a repeat shows another failure, which is no less grave than the suspect. */
+  private static boolean replaces(RunOutcome again, Failure suspect) {
+    return !again.shows(suspect)
+        && again
+            .failure()
+            .filter(other -> suspect.isWrongAnswer() ? other.isWrongAnswer() : !other.isStall())
+            .isPresent();
+  }
+
+  /** Has the listener store a run with new classes, which waits out a stall. */
+  private Optional<RunOutcome> repeat(Sample sample, TrialPlan plan, SearchListener listener)
+      throws TrialException {
+    RunOutcome seen = sample.outcome();
+    SeedPath path = sample.trial().path();
+    if (seen.run().isEmpty()) {
+      return Optional.empty();
+    }
+    boolean hasSameCourse = !seen.isStall() && sample.under(plan).used().equals(sample.used());
     Optional<Trace> trace =
         hasSameCourse ? seen.run().map(SimulatedTrial::trace) : Optional.empty();
-    Optional<SearchListener.Repeat> second = listener.repeat(trial.path(), seen, plan, trace);
-    List<String> late =
-        second
-            .flatMap(each -> each.outcome().run())
-            .map(run -> run.course().lateRecoveries())
-            .orElse(List.of());
-    late.forEach(words -> listener.note(trial.path(), words));
-    if (second.isPresent() && second.get().outcome().shows(seen.failure().orElseThrow())) {
-      RunOutcome again = second.get().outcome();
-      awaited.add(trial.path());
-      if (hasSameCourse && !trace.equals(again.run().map(SimulatedTrial::trace))) {
-        shortcuts.stop(SearchShortcut.KEPT_CLASSES, trial.path(), listener);
+    Optional<RunOutcome> again =
+        listener.repeat(path, seen, plan, trace).map(SearchListener.Repeat::outcome);
+    if (again.isPresent()) {
+      lateRecoveries(again.get()).forEach(words -> listener.note(path, words));
+      if (hasSameCourse
+          && again.get().failure().isPresent()
+          && !trace.equals(again.get().run().map(SimulatedTrial::trace))) {
+        shortcuts.stop(SearchShortcut.KEPT_CLASSES, path, listener);
       }
-      RunOutcome checked =
-          SearchShortcut.HOSTED_JAVA.isIn(plan)
-              ? check.onOwnJvms(sample, seen, RunOutcome::of, listener)
-              : seen;
-      return checked.equals(seen) ? again : checked;
     }
-    if (seen.isStall() && !late.isEmpty() && second.get().outcome().failure().isEmpty()) {
-      return second.get().outcome();
-    }
-    // Without slowed polling a walk takes another course, on which a real failure often does not
-    // show.
-    boolean needsItsTiming =
-        second.isPresent()
-            && trial.path().kind() != SeedPath.Kind.CELL
-            && sample.took(SearchShortcut.WORLD)
-            && SearchShortcut.WORLD.isIn(seen.plan())
-            && !SearchShortcut.WORLD.isIn(plan)
-            && check.dependence(
-                    SearchShortcut.WORLD::without, seen.scenario(), seen.failure().orElseThrow())
-                != ShortcutCheck.Dependence.NEEDED;
-    return needsItsTiming
-        ? confirmWith(seen.plan(), !seen.isStall(), sample, listener)
-        : check.outcome(sample, RunOutcome::unconfirmed, listener);
+    return again;
+  }
+
+  private static List<String> lateRecoveries(RunOutcome outcome) {
+    return outcome.run().map(run -> run.course().lateRecoveries()).orElse(List.of());
   }
 
   /** A program that does not start in the JVM simulator gets its image's JVM, and no blame. */
@@ -254,16 +274,36 @@ final class SearchRunner {
         () -> check.outcome(sample, RunOutcome::unconfirmed, listener));
   }
 
-  /** Waits for a late recovery, if an outcome is a stall. */
+  /** Waits for a late recovery, if an outcome is a stall that no stored run has waited out. */
   RunOutcome waitedOut(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
       throws TrialException {
     return !awaited.remove(trial.path()) && seen.isStall()
-        ? examineStall(seen, () -> confirmed(trial, seen, listener))
+        ? examineStall(trial, seen, () -> withMorePatience(trial, seen, listener))
         : seen;
   }
 
-  /** Leaves a stall without a verdict if the search ends first. */
-  private RunOutcome examineStall(RunOutcome seen, Work<RunOutcome> work) throws TrialException {
+  private boolean isExcused(Strategy.Choice trial, RunOutcome seen) {
+    return seen.isStall()
+        && check.isFixed().test(Liveness.ON_STALL.name())
+        && Liveness.of(trial.plan().environment()).onStall() == OnStall.DOUBT;
+  }
+
+  /** Leaves a stall without a verdict if it is excused, or if the search ends first. */
+  private RunOutcome examineStall(Strategy.Choice trial, RunOutcome seen, Work<RunOutcome> wait)
+      throws TrialException {
+    if (isExcused(trial, seen)) {
+      return doubted(
+          seen, Doubt.Kind.OTHER, "The cluster stalled, which with onStall=doubt is no failure.");
+    }
+    Work<RunOutcome> work =
+        () ->
+            needsDrawnWindow(trial, seen.plan())
+                ? doubted(
+                    seen,
+                    Doubt.Kind.OTHER,
+                    "The cluster stalled with the drawn TCP window, but not with the usual one. With --set window=%s that counts as a failure."
+                        .formatted(seen.plan().environment().settings().get(WINDOW)))
+                : wait.run();
     try {
       if (confirmations.hasTimeLeft()) {
         return confirmations.timing(() -> among(confirming, work));
@@ -281,40 +321,23 @@ final class SearchRunner {
             + ".");
   }
 
-  /** A stall that needs a drawn TCP window is no failure. */
-  private Optional<RunOutcome> excusedByWindow(Strategy.Choice trial, RunOutcome seen)
-      throws TrialException {
-    TrialPlan plan = seen.plan();
-    Object window = plan.environment().settings().get(WINDOW);
-    if (window == null || check.isFixed().test(WINDOW)) {
-      return Optional.empty();
+  private boolean needsDrawnWindow(Strategy.Choice trial, TrialPlan plan) throws TrialException {
+    if (!plan.environment().settings().containsKey(WINDOW) || check.isFixed().test(WINDOW)) {
+      return false;
     }
     TrialPlan usual =
         plan.with(plan.environment().with(Map.of(WINDOW, ProgramWorld.DEFAULT.window())));
-    return RunOutcome.unconfirmed(usual, trial.runner().apply(check.quick())).isValid()
-        ? Optional.of(
-            doubted(
-                seen,
-                Doubt.Kind.OTHER,
-                "The cluster stalled with the drawn TCP window, but not with the usual one. With --set window="
-                    + window
-                    + " that counts as a failure."))
-        : Optional.empty();
+    return RunOutcome.unconfirmed(usual, trial.runner().apply(check.quick())).isValid();
   }
 
-  private RunOutcome confirmed(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
-      throws TrialException {
-    Optional<RunOutcome> excused = excusedByWindow(trial, seen);
-    if (excused.isPresent()) {
-      return excused.get();
-    }
-    TrialPlan plan = seen.plan();
+  private RunOutcome withMorePatience(
+      Strategy.Choice trial, RunOutcome seen, SearchListener listener) throws TrialException {
     listener.note(
         trial.path(), "the cluster stalled; running it again with ten times the patience");
 
-    Sample sample = check.sample(trial, plan, RunOutcome::of);
+    Sample sample = check.sample(trial, seen.plan(), RunOutcome::of);
     RunOutcome waited = sample.outcome();
-    List<String> late = waited.run().map(run -> run.course().lateRecoveries()).orElse(List.of());
+    List<String> late = lateRecoveries(waited);
     late.forEach(words -> listener.note(trial.path(), words));
     if (late.isEmpty() && waited.shows(seen.failure().orElseThrow())) {
       listener.note(

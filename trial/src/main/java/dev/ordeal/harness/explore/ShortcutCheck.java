@@ -33,7 +33,7 @@ record ShortcutCheck(
     TrialSimulator simulator,
     Predicate<String> isFixed,
     Predicate<SimulatedTrial> isAbandoned) {
-  /** So many more failures must fall on the runs with shortcuts, and none on those without. */
+  /** To blame a shortcut, this many other seeds must fail with it, and none without it. */
   private static final int FAILURES = 4;
 
   /** Whether a failure needs a shortcut. */
@@ -143,7 +143,23 @@ record ShortcutCheck(
     return fresh.orElse(exact.orElse(seen));
   }
 
-  boolean isFixed(SearchShortcut shortcut) {
+  /**
+   * Returns the plan of a suspect's second run. A walk keeps hosted Java, since the image's JVM is
+   * too slow for all of it. A cell also loses the shortcuts that it did not use, since they could
+   * hide a later fix in its scenario.
+   */
+  TrialPlan planToConfirm(Sample sample) {
+    boolean isCell = sample.trial().path().kind() == SeedPath.Kind.CELL;
+    TrialPlan plan = sample.outcome().plan();
+    for (SearchShortcut each : SearchShortcut.allowedBy(plan)) {
+      if (!isFixed(each) && (isCell || (sample.took(each) && each != SearchShortcut.HOSTED_JAVA))) {
+        plan = each.without(plan);
+      }
+    }
+    return plan;
+  }
+
+  private boolean isFixed(SearchShortcut shortcut) {
     return shortcut.off.keySet().stream().anyMatch(isFixed);
   }
 

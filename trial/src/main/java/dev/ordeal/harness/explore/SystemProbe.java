@@ -92,6 +92,7 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
         path,
         runner.run(
             new Strategy.Choice(path, path.plan(space)),
+            time -> {},
             seen -> !seen.hasSteps(),
             SearchListener.NONE));
   }
@@ -159,7 +160,7 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
         .map(run -> SystemProfile.of(outcome.plan(), run));
   }
 
-  /** Returns the space with what it has shown. */
+  /** Returns the space with the settings that the probe has learned. */
   public ExplorationSpace applyTo(ExplorationSpace space) {
     return profile().map(learned -> learned.applyTo(space)).orElse(space);
   }

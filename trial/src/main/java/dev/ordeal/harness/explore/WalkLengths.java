@@ -22,7 +22,7 @@ final class WalkLengths {
   /**
    * Walks are short if one takes longer than this, and the search would afford fewer than a dozen.
    */
-  private static final Duration DEAR = Duration.ofSeconds(40);
+  private static final Duration SLOW_WALK = Duration.ofSeconds(40);
 
   /** Empty where restarts are cheap. */
   private OptionalDouble probesPerLongWalk = OptionalDouble.empty();
@@ -93,8 +93,8 @@ final class WalkLengths {
         : bounds.time().toMillis() / Math.max(1, walkTime.toMillis());
   }
 
-  boolean areDear(Explorer.Bounds bounds) {
-    return !isCounted(bounds) && walkTime.compareTo(DEAR) > 0 && affordable(bounds) < 12;
+  boolean areTooSlow(Explorer.Bounds bounds) {
+    return !isCounted(bounds) && walkTime.compareTo(SLOW_WALK) > 0 && affordable(bounds) < 12;
   }
 
   private boolean fitsLongWalk(Explorer.Bounds bounds) {
@@ -113,6 +113,6 @@ final class WalkLengths {
     if (nodes > 1 && probesPerLongWalk.isPresent() && (isCounted(bounds) || fitsLongWalk(bounds))) {
       return SeedPath.Kind.LONG;
     }
-    return areDear(bounds) ? SeedPath.Kind.SHORT : SeedPath.Kind.WALK;
+    return areTooSlow(bounds) ? SeedPath.Kind.SHORT : SeedPath.Kind.WALK;
   }
 }

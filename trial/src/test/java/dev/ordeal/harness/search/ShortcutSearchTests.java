@@ -18,6 +18,7 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.report.RunStore;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.example.standby.StandbyTarget;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +77,16 @@ class ShortcutSearchTests {
                 Faults.BUILT_IN,
                 "walk,kill")
             .withNodes(1);
+    return search(space, limit, ending, known, simulator);
+  }
+
+  private SearchRecord search(
+      ExplorationSpace space,
+      Duration limit,
+      SearchPlan.Ending ending,
+      Optional<Path> known,
+      TrialSimulator simulator)
+      throws Exception {
     SearchPlan plan =
         new SearchPlan(
             "sensitive",
@@ -127,6 +139,39 @@ class ShortcutSearchTests {
     assertThat(search.notes()).filteredOn(each -> each.startsWith("Seed")).hasSize(notes);
     assertThat(commands).hasSize(1);
     assertThat(commands.get(0).contains("--set shortcuts=false")).isEqualTo(isSetOff);
+  }
+
+  @Test
+  void another_wrong_answer_of_the_second_run_is_reported_without_a_third() throws Exception {
+    SearchRecord search = search("slow-or-invents");
+
+    assertThat(search.failures()).singleElement().matches(each -> !each.words().contains("Lost"));
+    assertThat(commands).singleElement().asString().contains("--set shortcuts=false");
+    assertThat(new RunStore(store).list("explore")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"wait, 1, for 100 s", "doubt, 0, ''"})
+  void a_stall_is_confirmed_by_one_stored_run_unless_the_user_excuses_stalls(
+      String onStall, int runs, String words) throws Exception {
+    ExplorationSpace space =
+        ExplorationSpace.of(
+                new StandbyTarget(),
+                Registry.load().workload("register"),
+                Faults.BUILT_IN,
+                "walk,kill")
+            .withNodes(1)
+            .set("restart", "9000")
+            .set("patience", "10s")
+            .set("window", "65536")
+            .set("onStall", onStall);
+
+    SearchRecord search =
+        search(space, Duration.ofHours(1), SearchPlan.Ending.TRIALS, Optional.empty(), SIMULATOR);
+
+    assertThat(search.failures()).hasSize(runs).allMatch(each -> each.words().contains(words));
+    assertThat(search.outcome()).isNotEqualTo(SearchRecord.Outcome.PASSED);
+    assertThat(new RunStore(store).list("explore")).hasSize(runs);
   }
 
   @Test
