@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 final class BorrowedDeployment implements Deployment, Containers {
   private static final Pattern TIMED =
       Pattern.compile("(?s)(\\d{4}-[\\d-]{5}T[\\d:]{8}\\.\\d{9}Z) (.*)");
+  private static final Runtime.Version API_OF_DOCKER_25 = Runtime.Version.parse("1.44");
   private static final Duration READY_LIMIT = Duration.ofSeconds(5);
 
   private final Target target;
@@ -121,6 +122,17 @@ final class BorrowedDeployment implements Deployment, Containers {
   @Override
   public List<Containers.Status> statuses() {
     return containers.stream().map(each -> each.status(exits.crashes(each.id()))).toList();
+  }
+
+  @Override
+  public List<String> caveats(boolean isLong) {
+    return containers.stream().anyMatch(CommandContainer::hasOnlyInternalNetworks)
+            && Runtime.Version.parse(borrowed.engine().client().versionCmd().exec().getApiVersion())
+                    .compareTo(API_OF_DOCKER_25)
+                < 0
+        ? List.of(
+            "Before Docker 25, a DNS query from an internal network can hang unless a running container has that name. Newer engines and the simulator can have other results.")
+        : List.of();
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -124,6 +125,16 @@ record CommandContainer(
 
   private Loan loan() {
     return new Loan(client, service, id, Map.of(), false);
+  }
+
+  boolean hasOnlyInternalNetworks() {
+    Set<String> networks = Loan.addresses(loan().inspect()).keySet();
+    return !networks.isEmpty()
+        && networks.stream()
+            .allMatch(
+                name ->
+                    Boolean.TRUE.equals(
+                        client.inspectNetworkCmd().withNetworkId(name).exec().getInternal()));
   }
 
   List<String> addresses() {
