@@ -3,6 +3,8 @@ package dev.ordeal.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.docker.TestEngine;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,5 +61,26 @@ class ComposeKeyEffectTests {
     folder = Files.createDirectory(folder.resolve("without"));
     assertThat(run(ofApp.replaceAll("<.*>", ""), ofOther.replaceAll("<.*>", ""), test))
         .isNotIn(ExitCode.VALID, ExitCode.BAD_ARGUMENTS);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '@',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          depends_on: {other: {condition: service_healthy}} @ healthcheck: {test: '! ls /v/up', start_period: 9s, <start_interval: 1s>} @ true
+          depends_on: {other: {condition: service_healthy, <required: false>}} @ healthcheck: {test: 'false', interval: 1s} @ true
+          volumes_from: [other] @ healthcheck: {test: touch /v/checked, interval: 1s, <disable: true>} @ ! ls /v/checked
+          volumes_from: [other] @ entrypoint: [sh, -c, 'mkdir /v/a || mkdir /v/b || mkdir /v/c || exec sleep 999; exit 1'], init: true, deploy: {restart_policy: {condition: on-failure, max_attempts: 1<0>}} @ ls /v/c
+          """)
+  void a_key_of_compose_2_takes_effect(String ofApp, String ofOther, String test) throws Exception {
+    TestEngine.engine();
+    Needs.that(
+        Prerequisite.COMPOSE_2,
+        new ProcessBuilder("docker", "compose", "version").start().waitFor() == 0,
+        "'docker compose' does not work");
+
+    a_key_takes_effect(ofApp, ofOther, test);
   }
 }

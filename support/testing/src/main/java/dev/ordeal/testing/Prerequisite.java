@@ -18,6 +18,8 @@ public enum Prerequisite {
   /** An engine that answers, and its command line. */
   DOCKER,
   COMPOSE,
+  /** The plugin {@code docker compose}, which knows more keys than Compose 1. */
+  COMPOSE_2,
   /** The engines that {@code ORDEAL_ENGINES} names. */
   SEVERAL_ENGINES,
   /** A compiler or interpreter: C, Go, Python, Node.js or Ruby. */
