@@ -29,6 +29,7 @@ final class MergedLog implements Consumer<LogLine> {
    */
   static final long ROUNDING_NANOS = 1_000;
 
+  /** Keeps the page small enough for a browser. */
   private static final int LINES_MAX = 120_000;
 
   /**

@@ -11,6 +11,7 @@ import java.util.Map;
  * <p>This type is internal.
  */
 public final class FreshBoots {
+  /** Some trials boot afresh, so that races of a first start can still show. */
   private static final int ONE_IN = 10;
 
   private FreshBoots() {}

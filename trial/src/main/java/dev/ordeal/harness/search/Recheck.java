@@ -42,8 +42,8 @@ import java.util.stream.Stream;
  * @param others the runs that failed in another way
  * @param doubts why runs had no verdict
  * @param before how many runs failed while the bug was there
- * @param needsCount whether the failure may be rare, unlike that of a stack whose fault has no
- *     particular moment
+ * @param needsCount whether "fixed" needs {@code before}; a plain recovery cell fails nearly every
+ *     time, and needs none
  */
 public record Recheck(
     List<Failed> same,

@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 public final class PollingLoop {
   private static final int ROUNDS = 4;
   private static final int LEAST_STEPS = 3_000;
+
+  /** Stepping is slow, so a loop with longer rounds counts as computing. */
   private static final int MOST_STEPS = 60_000;
 
   /** A step is slow, so a thread gets one for so much time that it has computed. */

@@ -41,7 +41,9 @@ public final class Walker implements Walk.Position {
   /** An operation that is sent without waiting must reach its node before the next step. */
   private static final long ARRIVAL_NANOS = 5_000_000;
 
+  /** A node may serve before it has caught up. */
   private static final long CATCH_UP_NANOS = 5_000_000_000L;
+
   private static final long ELECTION_NANOS = 30_000_000_000L;
   private static final long POLL_NANOS = 20_000_000;
 

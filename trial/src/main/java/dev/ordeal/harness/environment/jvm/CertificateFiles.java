@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 /** Finds the newest certificate of an image or a folder. A JVM reads each of them once. */
 final class CertificateFiles {
   private static final int MOST_BYTES = 1 << 20;
+
+  /** A huge mounted folder must not delay every start. */
   private static final int MOST_ENTRIES = 20_000;
+
   private static final Map<Path, Optional<NewCertificate>> KNOWN = new HashMap<>();
 
   private CertificateFiles() {}

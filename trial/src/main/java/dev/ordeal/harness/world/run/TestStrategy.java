@@ -44,6 +44,7 @@ final class TestStrategy implements Strategy {
   /** A run that has ended must also end with new classes, which are not compiled yet. */
   private static final int REPETITION_FACTOR = 10;
 
+  /** A small budget must not make an ordinary run look endless. */
   private static final long LEAST_RUN_MILLIS = 30_000;
 
   /** The kinds of moments get their bits above those of the logs. */
