@@ -269,7 +269,7 @@ class DockerSearchTests {
             .formatted(BUGGY));
 
     assertEnds(
-        explore(BUGGY, "--shard=1/6", "--json", "--known=" + known),
+        explore(BUGGY, "--shard=1/8", "--json", "--known=" + known),
         0,
         "NEVER",
         "\"state\":\"known\"");

@@ -17,10 +17,16 @@ import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.scenario.Shrinker;
+import dev.ordeal.harness.search.ClusterSearch;
+import dev.ordeal.harness.search.Commands;
+import dev.ordeal.harness.search.SearchPlan;
+import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.report.RunStore;
+import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.SetWorkload;
@@ -29,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.example.standby.StandbyTarget;
 import org.example.till.TillTarget;
 import org.junit.jupiter.api.AfterAll;
@@ -355,5 +362,49 @@ class SystemShapesTests {
       struck += run.course().struckKinds().size();
     }
     assertThat(struck).isGreaterThan(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"wait, 1", "doubt, 0"})
+  void one_stored_run_confirms_a_stall_unless_the_user_excuses_stalls(String onStall, int runs)
+      throws Exception {
+    ExplorationSpace space =
+        space(
+                new StandbyTarget(),
+                "register",
+                "restart=9000 patience=10s window=65536 onStall=" + onStall)
+            .withNodes(1);
+    SearchPlan plan =
+        new SearchPlan(
+            "stall",
+            space,
+            Registry.load(),
+            new Explorer.Bounds(1, 2, Duration.ofHours(1), 1, 1),
+            SearchPlan.Ending.TRIALS,
+            1,
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            Set.of(),
+            store,
+            Commands.of(space, List.of()));
+
+    SearchRecord search =
+        ClusterSearch.run(
+                plan,
+                SIMULATOR,
+                new SearchProgress() {
+                  @Override
+                  public void say(String words) {}
+                },
+                () -> false)
+            .page()
+            .search();
+
+    assertThat(search.failures())
+        .hasSize(runs)
+        .allMatch(each -> each.words().contains("for 100 s"));
+    assertThat(search.outcome()).isNotEqualTo(SearchRecord.Outcome.PASSED);
+    assertThat(new RunStore(store).list("explore")).hasSize(runs);
   }
 }

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.example.standby.StandbyTarget;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -77,16 +76,6 @@ class ShortcutSearchTests {
                 Faults.BUILT_IN,
                 "walk,kill")
             .withNodes(1);
-    return search(space, limit, ending, known, simulator);
-  }
-
-  private SearchRecord search(
-      ExplorationSpace space,
-      Duration limit,
-      SearchPlan.Ending ending,
-      Optional<Path> known,
-      TrialSimulator simulator)
-      throws Exception {
     SearchPlan plan =
         new SearchPlan(
             "sensitive",
@@ -148,30 +137,6 @@ class ShortcutSearchTests {
     assertThat(search.failures()).singleElement().matches(each -> !each.words().contains("Lost"));
     assertThat(commands).singleElement().asString().contains("--set shortcuts=false");
     assertThat(new RunStore(store).list("explore")).hasSize(1);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"wait, 1, for 100 s", "doubt, 0, ''"})
-  void a_stall_is_confirmed_by_one_stored_run_unless_the_user_excuses_stalls(
-      String onStall, int runs, String words) throws Exception {
-    ExplorationSpace space =
-        ExplorationSpace.of(
-                new StandbyTarget(),
-                Registry.load().workload("register"),
-                Faults.BUILT_IN,
-                "walk,kill")
-            .withNodes(1)
-            .set("restart", "9000")
-            .set("patience", "10s")
-            .set("window", "65536")
-            .set("onStall", onStall);
-
-    SearchRecord search =
-        search(space, Duration.ofHours(1), SearchPlan.Ending.TRIALS, Optional.empty(), SIMULATOR);
-
-    assertThat(search.failures()).hasSize(runs).allMatch(each -> each.words().contains(words));
-    assertThat(search.outcome()).isNotEqualTo(SearchRecord.Outcome.PASSED);
-    assertThat(new RunStore(store).list("explore")).hasSize(runs);
   }
 
   @Test
