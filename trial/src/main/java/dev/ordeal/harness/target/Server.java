@@ -133,6 +133,8 @@ public final class Server implements SearchableTarget {
         ClassPath.ofThisProgram().files().stream()
             .filter(
                 entry -> Files.exists(entry) && own.stream().noneMatch(each -> isSame(entry, each)))
+            // A replay has the project's jar besides the runnable one.
+            .filter(entry -> !entry.toString().matches(".*/dev[./]ordeal/trial/\\d.*"))
             .toArray(Path[]::new));
   }
 

@@ -15,8 +15,6 @@ import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.workload.Completion;
-import java.io.File;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One run of a test, as the scheduler's thread sees it: its nodes, their faults, and its end. */
@@ -77,10 +74,7 @@ final class RunningTest implements SimulatedEngine.Run {
 
   Supplier<Course> begin() {
     stage.deployment().watch(this::hear);
-    String classPath =
-        trial.classes().stream()
-            .map(Path::toString)
-            .collect(Collectors.joining(File.pathSeparator));
+    String classPath = trial.joinedClasses();
     EngineConnection.open(new SimulatedWorld(this));
     bed.run(
         classes -> {

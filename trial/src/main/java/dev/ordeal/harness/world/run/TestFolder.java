@@ -3,6 +3,7 @@ package dev.ordeal.harness.world.run;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
@@ -18,7 +19,6 @@ import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.secret.SecretFiles;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +108,7 @@ record TestFolder(Path path, TestTarget test) {
 
   /** Writes the class path down, and returns the command that replays a run with it. */
   String replayCommand(RunDirectory run) throws IOException {
-    Files.writeString(classPath(), String.join(File.pathSeparator, test.classPath()));
+    Files.writeString(classPath(), test.joinedClasses());
     return "%s --classpath \"$(cat %s)\""
         .formatted(
             // A project has no ./ordeal of its own, so this is the installed one.
@@ -119,10 +119,9 @@ record TestFolder(Path path, TestTarget test) {
 
   /** Returns a simulator whose next run replaces the logs. */
   TrialSimulator keepingLogs(TrialSimulator simulator) throws TrialException {
-    try (Stream<Path> old = Files.walk(Files.createDirectories(logs()))) {
-      for (Path each : old.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(each);
-      }
+    try {
+      WorkDirectory.eraseData(Files.createDirectories(logs()));
+      Files.delete(logs());
     } catch (IOException e) {
       throw new TrialException(
           TrialException.Kind.FAILED, "cannot replace " + logs() + ": " + e, e);

@@ -22,6 +22,7 @@ import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -188,12 +190,21 @@ record TestTarget(
     return new RunningTest(this, stage, done).begin();
   }
 
+  /**
+   * A replay prefers the project's jar of this module. The runnable jar would hide the project's
+   * Testcontainers and logging behind its own, and the test would run at other virtual times.
+   */
   @Override
   public List<Path> classes() {
+    ClassPath given = ClassPath.of(classPath.stream().map(Path::of).toArray(Path[]::new));
+    String jar = "trial-" + TestTarget.class.getPackage().getImplementationVersion() + ".jar";
+    return given.files().stream().anyMatch(file -> file.endsWith(jar))
+        ? given.files()
+        : given.withClassesOf(TestTarget.class).files();
+  }
 
-    return ClassPath.of(classPath.stream().map(Path::of).toArray(Path[]::new))
-        .withClassesOf(TestTarget.class)
-        .files();
+  String joinedClasses() {
+    return classes().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 
   /** Build tools turn {@code assert} on in all classes, those of libraries too. */
