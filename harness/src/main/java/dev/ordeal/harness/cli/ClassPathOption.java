@@ -4,10 +4,6 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,9 +48,12 @@ final class ClassPathOption {
     String files =
         entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     System.setProperty(UserClassPath.FILES_PROPERTY, files);
-    URL[] urls = entries.stream().map(ClassPathOption::url).toArray(URL[]::new);
     Thread thread = Thread.currentThread();
-    thread.setContextClassLoader(new URLClassLoader(urls, thread.getContextClassLoader()));
+    try {
+      thread.setContextClassLoader(new UserClasses(entries, thread.getContextClassLoader()));
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.BAD_ARGUMENTS, "--classpath: " + e, e);
+    }
     System.setProperty(
         JVM_CLASS_PATH, System.getProperty(JVM_CLASS_PATH) + File.pathSeparator + files);
   }
@@ -86,14 +85,6 @@ final class ClassPathOption {
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS, "--classpath: cannot list " + directory + ": " + e, e);
-    }
-  }
-
-  private static URL url(Path path) {
-    try {
-      return path.toUri().toURL();
-    } catch (MalformedURLException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }
