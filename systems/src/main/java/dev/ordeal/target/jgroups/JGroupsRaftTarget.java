@@ -6,43 +6,31 @@ import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
-import dev.ordeal.harness.target.MaintainedTarget;
-import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PublishedFinding;
-import dev.ordeal.harness.target.SearchableTarget;
-import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.target.VersionStep;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.AdminClient;
 import dev.ordeal.target.raft.ApplySetting;
+import dev.ordeal.target.raft.ManagedRaftTarget;
 import dev.ordeal.target.raft.RaftClient;
 import dev.ordeal.target.raft.RaftTarget;
-import dev.ordeal.target.raft.TextMapTarget;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
 
 /**
  * A cluster of small servers that replicate a map with jgroups-raft, as published on Maven Central.
  *
  * @param settings the version on trial, how clients read, and how its protocols are configured
  */
-public record JGroupsRaftTarget(Settings settings)
-    implements RaftTarget,
-        TextMapTarget,
-        SearchableTarget,
-        MaintainedTarget,
-        MembershipTarget,
-        UpgradableTarget {
+public record JGroupsRaftTarget(Settings settings) implements ManagedRaftTarget {
   static final String CLIENT = "client";
   static final String PEER = "peer";
 
@@ -155,7 +143,7 @@ public record JGroupsRaftTarget(Settings settings)
   /** JGroups discards the messages of another minor version. */
   @Override
   public Optional<String> upgradeRefusal() {
-    return UpgradableTarget.super
+    return ManagedRaftTarget.super
         .upgradeRefusal()
         .or(
             () ->
@@ -192,9 +180,8 @@ public record JGroupsRaftTarget(Settings settings)
   }
 
   @Override
-  public CompletionStage<Boolean> changeMembers(
-      ClientView view, long number, List<String> members) {
-    return AdminClient.changeMembers(view, number, members);
+  public boolean overlapsRemovals() {
+    return false;
   }
 
   @Override
@@ -205,11 +192,6 @@ public record JGroupsRaftTarget(Settings settings)
   }
 
   @Override
-  public boolean servesWithMajority() {
-    return true;
-  }
-
-  @Override
   public Optional<String> artifact() {
     return Optional.of("org.jgroups:jgroups-raft");
   }
@@ -217,16 +199,6 @@ public record JGroupsRaftTarget(Settings settings)
   @Override
   public String name() {
     return "jgroups-raft";
-  }
-
-  @Override
-  public boolean replicatesOneLog() {
-    return true;
-  }
-
-  @Override
-  public Set<String> functions() {
-    return Set.of("read", "write", "cas", "delete", "read-local");
   }
 
   @Override

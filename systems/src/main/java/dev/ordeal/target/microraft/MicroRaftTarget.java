@@ -6,20 +6,14 @@ import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.Launch;
-import dev.ordeal.harness.target.MaintainedTarget;
-import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.PublishedFinding;
-import dev.ordeal.harness.target.SearchableTarget;
-import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
-import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
-import dev.ordeal.target.raft.AdminClient;
 import dev.ordeal.target.raft.ApplySetting;
+import dev.ordeal.target.raft.ManagedRaftTarget;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.RaftWatchClient;
-import dev.ordeal.target.raft.TextMapTarget;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.WatchWorkload;
 import dev.ordeal.workload.settings.Setting;
@@ -28,7 +22,6 @@ import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
@@ -36,13 +29,7 @@ import java.util.stream.Collectors;
  *
  * @param settings the version on trial, how clients read, time-outs and snapshots
  */
-public record MicroRaftTarget(Settings settings)
-    implements RaftTarget,
-        TextMapTarget,
-        SearchableTarget,
-        MaintainedTarget,
-        MembershipTarget,
-        UpgradableTarget {
+public record MicroRaftTarget(Settings settings) implements ManagedRaftTarget {
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
 
@@ -133,11 +120,6 @@ public record MicroRaftTarget(Settings settings)
   }
 
   @Override
-  public boolean replicatesOneLog() {
-    return true;
-  }
-
-  @Override
   public Set<String> functions() {
     return Set.of("read", "write", "cas", "delete", "change", "watch", "read-local");
   }
@@ -146,40 +128,12 @@ public record MicroRaftTarget(Settings settings)
   public Client client(int process, ClientView view) {
     return view.workload().equals(WatchWorkload.NAME)
         ? new RaftWatchClient(view, CLIENT)
-        : TextMapTarget.super.client(process, view);
-  }
-
-  @Override
-  public Optional<String> unpromised(Fault fault) {
-    return fault.family().equals("clock") && settings.get(READS).equals("lease")
-        ? Optional.of("a lease relies on the clocks")
-        : Optional.empty();
-  }
-
-  @Override
-  public List<Task> maintenance() {
-    return List.of(AdminClient.SNAPSHOT, AdminClient.TRANSFER_LEADERSHIP);
-  }
-
-  @Override
-  public CompletionStage<Boolean> changeMembers(
-      ClientView view, long number, List<String> members) {
-    return AdminClient.changeMembers(view, number, members);
-  }
-
-  @Override
-  public boolean overlapsRemovals() {
-    return true;
+        : ManagedRaftTarget.super.client(process, view);
   }
 
   @Override
   public List<FixedBug> fixedBugs() {
     return List.of(new FixedBug("microraft-54", "0.7", "0.9", Symptom.STANDSTILL));
-  }
-
-  @Override
-  public boolean servesWithMajority() {
-    return true;
   }
 
   @Override

@@ -1,43 +1,28 @@
 package dev.ordeal.target.ratis;
 
 import dev.ordeal.harness.target.ClassPath;
-import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
-import dev.ordeal.harness.target.MaintainedTarget;
-import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
-import dev.ordeal.harness.target.SearchableTarget;
-import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
-import dev.ordeal.nemesis.Fault;
-import dev.ordeal.target.raft.AdminClient;
 import dev.ordeal.target.raft.ApplySetting;
+import dev.ordeal.target.raft.ManagedRaftTarget;
 import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
-import dev.ordeal.target.raft.TextMapTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
 
 /**
  * A cluster of small servers that replicate a map with Apache Ratis, as published on Maven Central.
  *
  * @param settings the version on trial, how clients read and write, time-outs and snapshots
  */
-public record RatisTarget(Settings settings)
-    implements RaftTarget,
-        TextMapTarget,
-        SearchableTarget,
-        MaintainedTarget,
-        MembershipTarget,
-        UpgradableTarget {
+public record RatisTarget(Settings settings) implements ManagedRaftTarget {
   private static final int HEAP_MEGABYTES = 192;
 
   private static final Setting<String> VERSION =
@@ -128,29 +113,6 @@ public record RatisTarget(Settings settings)
   }
 
   @Override
-  public Optional<String> unpromised(Fault fault) {
-    return fault.family().equals("clock") && settings.get(READS).equals("lease")
-        ? Optional.of("a lease relies on the clocks")
-        : Optional.empty();
-  }
-
-  @Override
-  public List<Task> maintenance() {
-    return List.of(AdminClient.SNAPSHOT, AdminClient.TRANSFER_LEADERSHIP);
-  }
-
-  @Override
-  public CompletionStage<Boolean> changeMembers(
-      ClientView view, long number, List<String> members) {
-    return AdminClient.changeMembers(view, number, members);
-  }
-
-  @Override
-  public boolean overlapsRemovals() {
-    return true;
-  }
-
-  @Override
   public List<FixedBug> fixedBugs() {
     return List.of(
         new FixedBug("RATIS-2001", "3.0.1", "3.1.0", Symptom.STANDSTILL),
@@ -161,11 +123,6 @@ public record RatisTarget(Settings settings)
   }
 
   @Override
-  public boolean servesWithMajority() {
-    return true;
-  }
-
-  @Override
   public Optional<String> artifact() {
     return Optional.of("org.apache.ratis:ratis-server");
   }
@@ -173,16 +130,6 @@ public record RatisTarget(Settings settings)
   @Override
   public String name() {
     return "ratis";
-  }
-
-  @Override
-  public boolean replicatesOneLog() {
-    return true;
-  }
-
-  @Override
-  public Set<String> functions() {
-    return Set.of("read", "write", "cas", "delete", "read-local");
   }
 
   @Override
