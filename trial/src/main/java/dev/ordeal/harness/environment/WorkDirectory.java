@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.installed.UserCache;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -45,6 +46,8 @@ public final class WorkDirectory {
 
   /** Holds the directories of the nodes. */
   private final Path nodes;
+
+  private Optional<Thread> exitHook = Optional.empty();
 
   private WorkDirectory(Path root) {
     this(root, root);
@@ -125,7 +128,18 @@ public final class WorkDirectory {
 
   /** Deletes it and its only file also after Ctrl-C, which ends threads before they can. */
   public void deleteAtExitWith(Path file) {
-    Stream.of(root, root.resolve(OWNER), file).forEach(path -> path.toFile().deleteOnExit());
+    // deleteOnExit acts after the hooks that end workers, but cannot be undone, so it is put off.
+    Runnable mark =
+        () ->
+            Stream.of(root, root.resolve(OWNER), file)
+                .map(Path::toFile)
+                .forEach(File::deleteOnExit);
+    exitHook = Optional.of(new Thread(mark, "ordeal-delete"));
+    try {
+      exitHook.ifPresent(Runtime.getRuntime()::addShutdownHook);
+    } catch (IllegalStateException alreadyEnding) {
+      mark.run();
+    }
   }
 
   /** Returns the directory itself. */
@@ -280,5 +294,10 @@ public final class WorkDirectory {
             return FileVisitResult.CONTINUE;
           }
         });
+    try {
+      exitHook.ifPresent(Runtime.getRuntime()::removeShutdownHook);
+    } catch (IllegalStateException alreadyEnding) {
+      // The hook finds nothing left.
+    }
   }
 }

@@ -2,6 +2,8 @@ package dev.ordeal.harness.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -32,5 +34,22 @@ class WorkDirectoryTests {
     assertThat(paths).hasSize(50);
     assertThat(lengths).hasSize(1);
     assertThat(hashes).hasSize(1);
+  }
+
+  @Test
+  void a_deleted_directory_is_not_remembered_until_exit() throws Exception {
+    WeakReference<String> path = deletedFile();
+
+    System.gc();
+
+    assertThat(path.get()).isNull();
+  }
+
+  private static WeakReference<String> deletedFile() throws IOException {
+    WorkDirectory directory = WorkDirectory.create("trial", HarnessId.own());
+    Path file = directory.path().resolve("history.jsonl");
+    directory.deleteAtExitWith(file);
+    directory.delete();
+    return new WeakReference<>(file.toString());
   }
 }
