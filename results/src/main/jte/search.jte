@@ -39,7 +39,7 @@
 <dl class="tiles">
 @template.tile(name = "Trials", figure = Quantities.count(search.tried().trials()))
 @template.tile(name = "Failed", figure = Quantities.count(search.tried().failed()))
-@template.tile(name = "Without a verdict", figure = Quantities.count(search.tried().undecided()))
+@template.tile(name = Phrases.capitalized(page.undecided()), figure = Quantities.count(search.tried().undecided()))
 @template.tile(name = "Duration", figure = Quantities.duration(search.millis() * 1_000_000))
 </dl>
 </section>
@@ -116,7 +116,7 @@
 @endif
 @if(!search.tried().reasons().isEmpty())
     <section id="undecided">
-    <h2>Trials without a verdict</h2>
+    <h2>Trials ${page.undecided()}</h2>
     @for(var reason : search.tried().reasons())
         <p><strong>${Quantities.count(reason.trials(), "trial")}.</strong> ${reason.words()}</p>
         <pre class="command"><code>${reason.command()}</code></pre>
