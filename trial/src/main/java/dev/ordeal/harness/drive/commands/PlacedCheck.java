@@ -39,7 +39,7 @@ record PlacedCheck(
     if (!(check instanceof TestSuite.InService in)) {
       return List.of(new PlacedCheck(trial, "host", Optional.empty(), check));
     }
-    return new TestContainers((Containers) trial.deployment())
+    return new NamedContainers((Containers) trial.deployment())
         .byName().entrySet().stream()
             .filter(each -> each.getValue().service().equals(in.service()))
             .map(each -> new PlacedCheck(trial, each.getKey(), Optional.of(each.getValue()), check))

@@ -9,10 +9,10 @@ import java.util.Optional;
 public final class SdkOutput {
   static final long POLL_NANOS = 200_000_000L;
 
-  private final TestContainers containers;
+  private final NamedContainers containers;
   private final SdkParser parser = new SdkParser();
 
-  public SdkOutput(TestContainers containers) {
+  public SdkOutput(NamedContainers containers) {
     this.containers = containers;
   }
 
@@ -41,7 +41,7 @@ public final class SdkOutput {
     return parser.doubt();
   }
 
-  TestContainers containers() {
+  NamedContainers containers() {
     return containers;
   }
 

@@ -28,7 +28,7 @@ final class TestCommands implements OwnTests {
   private boolean isStopped;
 
   TestCommands(Containers containers, Settings settings, long seed) {
-    this.sdk = new SdkOutput(new TestContainers(containers));
+    this.sdk = new SdkOutput(new NamedContainers(containers));
     this.settings = settings;
     this.seed = seed;
   }

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The containers of a trial by their names in a scenario, and the test commands in them. */
-public final class TestContainers {
+public final class NamedContainers {
   private static final String HELPER = "helper_";
 
   private final Map<String, Container> byName = new TreeMap<>();
 
-  public TestContainers(Containers deployment) {
+  public NamedContainers(Containers deployment) {
     Map<String, Integer> replicas = new TreeMap<>();
     for (Container each : deployment.containers()) {
       int number = replicas.merge(each.service(), 1, Integer::sum);
