@@ -125,11 +125,7 @@ public record ExperimentFile(
   }
 
   private static String name(Value value) {
-    try {
-      return RunStore.checkedName(value.text());
-    } catch (IllegalArgumentException e) {
-      throw value.wrong(e.getMessage(), e);
-    }
+    return value.checked(() -> RunStore.checkedName(value.text()));
   }
 
   /** Returns a share such as {@code 95%}, above 0 and below 1. */

@@ -67,15 +67,13 @@ record TrialGroup(FileTrial trial, List<ScheduledFault> schedule) {
     List<TimedFault> faults = new ArrayList<>();
     TrialPlan plan = null;
     for (ScheduledFault each : schedule) {
-      try {
-        faults.add(
-            NemesisText.fault(each.fault().text(), each.at(), each.length(), registry.faults()));
-      } catch (IllegalArgumentException e) {
-        throw each.fault().wrong(e.getMessage(), e);
-      }
+      Value fault = each.fault();
+      faults.add(
+          fault.checked(
+              () -> NemesisText.fault(fault.text(), each.at(), each.length(), registry.faults())));
       // Plan after each fault, so that an error is reported at the fault that causes it.
       try {
-        Value nemesis = each.fault().withText(NemesisText.timed(faults).text());
+        Value nemesis = fault.withText(NemesisText.timed(faults).text());
         plan = planned(nemesis, registry, store, name);
       } catch (IllegalArgumentException e) {
         throw each.position().wrong(e.getMessage(), e);

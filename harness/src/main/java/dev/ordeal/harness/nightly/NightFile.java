@@ -132,11 +132,7 @@ public record NightFile(
   }
 
   static String name(Value value) {
-    try {
-      return RunStore.checkedName(value.text());
-    } catch (IllegalArgumentException e) {
-      throw value.wrong(e.getMessage(), e);
-    }
+    return value.checked(() -> RunStore.checkedName(value.text()));
   }
 
   private static Block block(Value value, TrialDetails flags) {

@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** An entry of {@code searches} in the file of a night. Its keys are options of {@code explore}. */
@@ -95,7 +94,7 @@ record NightSearch(
   Optional<Path> known() {
     return fields
         .optional("known")
-        .map(value -> at(value, () -> SearchPlan.checkedFolder(Path.of(value.text()))));
+        .map(value -> value.checked(() -> SearchPlan.checkedFolder(Path.of(value.text()))));
   }
 
   /**
@@ -113,10 +112,12 @@ record NightSearch(
             word("plant"),
             word("compose"),
             word("services"));
-    fields.optional("target").ifPresent(value -> at(value, () -> registry.target(value.text())));
+    fields
+        .optional("target")
+        .ifPresent(value -> value.checked(() -> registry.target(value.text())));
     fields
         .optional("workload")
-        .ifPresent(value -> at(value, () -> registry.workload(value.text())));
+        .ifPresent(value -> value.checked(() -> registry.workload(value.text())));
     try {
       Map<String, String> settings = new LinkedHashMap<>();
       fields
@@ -140,7 +141,7 @@ record NightSearch(
           options.space(registry, word("date"), settings, Durations.LONGEST, this::withSettings);
       return fields
           .optional("nodes")
-          .map(value -> at(value, () -> space.withNodes(count(value))))
+          .map(value -> value.checked(() -> space.withNodes(count(value))))
           .orElse(space);
     } catch (FileException e) {
       throw e;
@@ -154,16 +155,8 @@ record NightSearch(
     for (Map.Entry<String, Value> each :
         fields.optional("set").map(Value::entries).orElse(Map.of()).entrySet()) {
       ExplorationSpace before = space;
-      space = at(each.getValue(), () -> before.set(each.getKey(), each.getValue().scalar()));
+      space = each.getValue().checked(() -> before.set(each.getKey(), each.getValue().scalar()));
     }
     return space;
-  }
-
-  private static <T> T at(Value place, Supplier<T> choice) {
-    try {
-      return choice.get();
-    } catch (IllegalArgumentException e) {
-      throw place.wrong(e.getMessage(), e);
-    }
   }
 }

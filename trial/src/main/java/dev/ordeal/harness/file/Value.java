@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
@@ -330,5 +331,17 @@ public final class Value {
     String shown =
         text.length() <= SHOWN_LENGTH_MAX ? text : text.substring(0, SHOWN_LENGTH_MAX) + "…";
     return (isReplaced() ? "the value of '" : "'") + shown + "'";
+  }
+
+  /**
+   * Returns what is made of this value, and adds its position to an {@link
+   * IllegalArgumentException}.
+   */
+  public <T> T checked(Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage(), e);
+    }
   }
 }

@@ -7,7 +7,6 @@ import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.registry.Registry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -53,16 +52,17 @@ public record FileTrial(
     for (Choice choice : choices) {
       Trial before = trial;
       trial =
-          at(
-              choice.value(),
-              () ->
-                  TrialOptions.named(choice.option())
-                      .parse(before, choice.value().text(), registry));
+          choice
+              .value()
+              .checked(
+                  () ->
+                      TrialOptions.named(choice.option())
+                          .parse(before, choice.value().text(), registry));
     }
     // The details may name a Compose file, at whose services a fault can aim.
     Trial detailed = details.apply(trial, registry);
-    Trial whole = at(nemesis, () -> detailed.nemesis(nemesis.text(), registry.faults()));
-    TrialPlan plan = at(nemesis, () -> more.apply(whole).plan());
+    Trial whole = nemesis.checked(() -> detailed.nemesis(nemesis.text(), registry.faults()));
+    TrialPlan plan = nemesis.checked(() -> more.apply(whole).plan());
     Trial.refusal(plan)
         .ifPresent(
             refusal -> {
@@ -72,13 +72,4 @@ public record FileTrial(
   }
 
   private record Choice(String option, Value value) {}
-
-  /** Names the place in the file in an error. */
-  static <T> T at(Value place, Supplier<T> choice) {
-    try {
-      return choice.get();
-    } catch (IllegalArgumentException e) {
-      throw place.wrong(e.getMessage(), e);
-    }
-  }
 }

@@ -42,7 +42,7 @@ public record TrialDetails(Map<String, Value> options, Map<String, Value> settin
             .optional(option.name())
             .ifPresent(
                 value -> {
-                  FileTrial.at(value, () -> option.type().read(value.plain()));
+                  value.checked(() -> option.type().read(value.plain()));
                   options.put(option.name(), value);
                 });
       }
@@ -91,14 +91,15 @@ public record TrialDetails(Map<String, Value> options, Map<String, Value> settin
       Value value = options.get(option.name());
       if (value != null) {
         Trial before = changed;
-        changed = FileTrial.at(value, () -> option.read(before, value.plain(), registry));
+        changed = value.checked(() -> option.read(before, value.plain(), registry));
       }
     }
     for (Map.Entry<String, Value> setting : settings.entrySet()) {
       Trial before = changed;
       changed =
-          FileTrial.at(
-              setting.getValue(), () -> before.set(setting.getKey(), setting.getValue().plain()));
+          setting
+              .getValue()
+              .checked(() -> before.set(setting.getKey(), setting.getValue().plain()));
     }
     return changed;
   }

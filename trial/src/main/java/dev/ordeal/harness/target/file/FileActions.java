@@ -52,11 +52,7 @@ record FileActions(
   }
 
   private static String taskName(String name, Value place) {
-    try {
-      return new MaintainedTarget.Task(name, view -> {}).name();
-    } catch (IllegalArgumentException e) {
-      throw place.wrong(e.getMessage(), e);
-    }
+    return place.checked(() -> new MaintainedTarget.Task(name, view -> {}).name());
   }
 
   private static Members members(Value section, Path folder) {

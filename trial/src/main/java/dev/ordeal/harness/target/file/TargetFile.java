@@ -129,12 +129,7 @@ public final class TargetFile {
       }
     }
     Value name = file.required("built-in");
-    Target target;
-    try {
-      target = builtIn.apply(name.text());
-    } catch (IllegalArgumentException e) {
-      throw name.wrong(e.getMessage(), e);
-    }
+    Target target = name.checked(() -> builtIn.apply(name.text()));
     if (target.messageProgram().isPresent() || clientPort(target).isEmpty()) {
       throw name.wrong("the clients of " + target.name() + " connect to no port");
     }
