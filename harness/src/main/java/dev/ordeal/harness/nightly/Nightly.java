@@ -3,6 +3,7 @@ package dev.ordeal.harness.nightly;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.search.ShutdownHook;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
@@ -164,8 +165,8 @@ public final class Nightly {
     List<NightRecord> earlier = earlier(nights.list(file.name()), options.shard(), notes);
     RunDirectory directory = nights.create(file.name(), started);
     listener.planned(plan, directory.path());
-    Thread hook = new Thread(this::interruptAndAwait, "ordeal-night-interrupt");
-    Runtime.getRuntime().addShutdownHook(hook);
+    ShutdownHook hook = new ShutdownHook(this::interruptAndAwait);
+    hook.install();
     try {
       new NightRunner(
               plan,
@@ -203,7 +204,7 @@ public final class Nightly {
       return result;
     } finally {
       done.countDown();
-      removeHook(hook);
+      hook.close();
     }
   }
 
@@ -362,14 +363,6 @@ public final class Nightly {
     } catch (IOException | IllegalArgumentException e) {
       notes.add("not compared with " + record + ": " + e.getMessage());
       return Optional.empty();
-    }
-  }
-
-  private static void removeHook(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException alreadyEnding) {
-      return; // The hook is running already.
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.hook;
 
+import dev.ordeal.simulator.process.JdkInternals;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -191,15 +192,8 @@ public final class SystemHooks {
 
   /** Looked up on first use, since few programs handle signals. */
   private static final class Signals {
-    private static final Object DEFAULT;
-
-    static {
-      try {
-        DEFAULT = Class.forName("jdk.internal.misc.Signal$Handler").getField("SIG_DFL").get(null);
-      } catch (ReflectiveOperationException e) {
-        throw new ExceptionInInitializerError(e);
-      }
-    }
+    private static final Object DEFAULT =
+        JdkInternals.constant(JdkInternals.type("jdk.internal.misc.Signal$Handler"), "SIG_DFL");
   }
 
   // ---- what depends on the garbage collector

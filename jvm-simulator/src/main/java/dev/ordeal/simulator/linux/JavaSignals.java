@@ -27,8 +27,8 @@ public final class JavaSignals {
     private static final Class<?> HANDLER = JdkInternals.type("jdk.internal.misc.Signal$Handler");
     private static final VarHandle NUMBER = JdkInternals.field(SIGNAL, "number");
     private static final MethodHandle HANDLE = JdkInternals.method(HANDLER, "handle", SIGNAL);
-    private static final Object DEFAULT = constant("SIG_DFL");
-    private static final Object IGNORE = constant("SIG_IGN");
+    private static final Object DEFAULT = JdkInternals.constant(HANDLER, "SIG_DFL");
+    private static final Object IGNORE = JdkInternals.constant(HANDLER, "SIG_IGN");
 
     /** Programs call the handler that they have replaced. */
     private static final Object TERMINATOR =
@@ -43,14 +43,6 @@ public final class JavaSignals {
                       }
                       return method.invoke(DEFAULT, arguments);
                     }));
-
-    private static Object constant(String name) {
-      try {
-        return HANDLER.getField(name).get(null);
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException(e);
-      }
-    }
   }
 
   private record Handler(Object signal, Object handler) {}

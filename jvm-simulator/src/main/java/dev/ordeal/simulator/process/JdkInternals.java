@@ -62,4 +62,13 @@ public final class JdkInternals {
       throw new IllegalStateException(e);
     }
   }
+
+  /** Returns the value of a public static field. */
+  public static Object constant(Class<?> type, String name) {
+    try {
+      return type.getField(name).get(null);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.harness.FailureMessage;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.runner.Inspection;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
@@ -38,13 +39,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Explains a simulated failure. It adds two things to the run: the nodes' files at the moment of
@@ -264,11 +263,8 @@ public final class Explainer {
 
   private static void delete(Path folder) throws IOException {
     if (Files.exists(folder)) {
-      try (Stream<Path> all = Files.walk(folder)) {
-        for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(each);
-        }
-      }
+      WorkDirectory.eraseData(folder);
+      Files.delete(folder);
     }
   }
 }

@@ -80,7 +80,7 @@ final class BacklogFiller {
         fillers.add(filler);
       } else {
         full = true;
-        closeQuietly(filler);
+        Connection.closeQuietly(filler);
       }
     }
     pending.clear();
@@ -106,18 +106,10 @@ final class BacklogFiller {
 
   /** Closes our connections after the backlog was emptied. */
   synchronized void release() {
-    pending.forEach(BacklogFiller::closeQuietly);
-    fillers.forEach(BacklogFiller::closeQuietly);
+    pending.forEach(Connection::closeQuietly);
+    fillers.forEach(Connection::closeQuietly);
     pending.clear();
     fillers.clear();
     ours.clear();
-  }
-
-  private static void closeQuietly(SocketChannel channel) {
-    try {
-      channel.close();
-    } catch (IOException e) {
-      // It carries no data, and its descriptor is released anyway.
-    }
   }
 }
