@@ -36,10 +36,11 @@ class ClassPathOptionTests {
   }
 
   private void addClass(String name) throws IOException {
-    Path source =
-        Files.writeString(
-            classes.resolve("Own.java"),
-            name.replaceFirst("(.*)\\.(.*)", "package $1; class $2 { int own; }"));
+    compile(name.replaceFirst("(.*)\\.(.*)", "package $1; class $2 { int own; }"));
+  }
+
+  private void compile(String code) throws IOException {
+    Path source = Files.writeString(classes.resolve("Own.java"), code);
     assertThat(
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()))
@@ -59,6 +60,14 @@ class ClassPathOptionTests {
                 .getReturnType())
         .isSameAs(loader.loadClass(JsonNode.class.getName()));
     assertThat(loader.loadClass(Target.class.getName())).isSameAs(Target.class);
+  }
+
+  @Test
+  void a_plug_in_that_gives_jackson_objects_to_a_released_class_keeps_ordeals() throws Exception {
+    addClass(JACKSON);
+    compile("class PlugIn { Object figure = dev.ordeal.report.JsonFigure.read(null); }");
+
+    assertThat(loader().loadClass(JsonNode.class.getName())).isSameAs(JsonNode.class);
   }
 
   @Test
