@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipException;
 
 /** Loads a user's classes, with the user's Jackson and Netty if they differ from Ordeal's. */
 final class UserClasses extends URLClassLoader {
@@ -32,6 +33,8 @@ final class UserClasses extends URLClassLoader {
       addURL(entry.toUri().toURL());
     }
     if (differs("com/fasterxml/jackson/databind/cfg/PackageVersion.class")
+        // JsonHttp needs Jackson 2.10.
+        && findResource("com/fasterxml/jackson/databind/json/JsonMapper.class") != null
         && !needOrdealsJackson(entries)) {
       // JsonHttp returns Jackson's types to the client.
       unshared.addAll(List.of("com.fasterxml.jackson.", JsonHttp.class.getName()));
@@ -45,7 +48,7 @@ final class UserClasses extends URLClassLoader {
     for (Path entry : entries) {
       try (FileSystem jar =
           entry.toString().endsWith(".jar") ? FileSystems.newFileSystem(entry) : null) {
-        Path root = jar == null ? entry : jar.getPath("/");
+        Path root = jar == null ? entry.toRealPath() : jar.getPath("/");
         try (Stream<Path> files = Files.walk(root)) {
           for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
             if (getParent().getResource(root.relativize(file).toString()) == null
@@ -56,6 +59,8 @@ final class UserClasses extends URLClassLoader {
             }
           }
         }
+      } catch (ZipException notAJar) {
+        // A class loader ignores it too.
       }
     }
     return false;
@@ -79,13 +84,16 @@ final class UserClasses extends URLClassLoader {
     }
     String file = name.replace('.', '/') + ".class";
     URL ordeals = getParent().getResource(file);
-    if (ordeals == null || findResource(file) != null) {
+    // The user's jars may hold an earlier release of Ordeal.
+    if (ordeals == null
+        || (findResource(file) != null && !name.startsWith(JsonHttp.class.getName()))) {
       return findClass(name);
     }
     // Ordeal's class is defined again, so that it links to the user's part of the library.
     try {
       byte[] bytes = read(ordeals);
-      return defineClass(name, bytes, 0, bytes.length);
+      return defineClass(
+          name, bytes, 0, bytes.length, getParent().loadClass(name).getProtectionDomain());
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);
     }

@@ -50,6 +50,8 @@ class ClassPathOptionTests {
   @Test
   void another_jackson_comes_first_also_for_json_http() throws Exception {
     addClass(JACKSON);
+    addClass("com.fasterxml.jackson.databind.json.JsonMapper");
+    addClass(JsonHttp.class.getName());
     ClassLoader loader = loader();
 
     assertThat(loader.loadClass(JACKSON)).hasDeclaredFields("own");
@@ -65,6 +67,7 @@ class ClassPathOptionTests {
   @Test
   void a_plug_in_that_gives_jackson_objects_to_a_released_class_keeps_ordeals() throws Exception {
     addClass(JACKSON);
+    addClass("com.fasterxml.jackson.databind.json.JsonMapper");
     compile("class PlugIn { Object figure = dev.ordeal.report.JsonFigure.read(null); }");
 
     assertThat(loader().loadClass(JsonNode.class.getName())).isSameAs(JsonNode.class);

@@ -23,7 +23,10 @@ import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * A test as the target of a trial, which gives it a history, logs, a scenario and a report. A
@@ -197,10 +202,25 @@ record TestTarget(
   @Override
   public List<Path> classes() {
     ClassPath given = ClassPath.of(classPath.stream().map(Path::of).toArray(Path[]::new));
-    String jar = "trial-" + TestTarget.class.getPackage().getImplementationVersion() + ".jar";
-    return given.files().stream().anyMatch(file -> file.endsWith(jar))
+    return given.files().stream().anyMatch(TestTarget::isOwnJar)
         ? given.files()
         : given.withClassesOf(TestTarget.class).files();
+  }
+
+  /** Several releases have the same version number, so this class is compared instead. */
+  private static boolean isOwnJar(Path file) {
+    if (!String.valueOf(file.getFileName()).startsWith("trial-")) {
+      return false;
+    }
+    String name = TestTarget.class.getName().replace('.', '/') + ".class";
+    try (ZipFile jar = new ZipFile(file.toFile());
+        InputStream own = TestTarget.class.getResourceAsStream("/" + name)) {
+      ZipEntry entry = jar.getEntry(name);
+      return entry != null
+          && Arrays.equals(jar.getInputStream(entry).readAllBytes(), own.readAllBytes());
+    } catch (IOException notAJar) {
+      return false;
+    }
   }
 
   String joinedClasses() {
