@@ -14,11 +14,14 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.search.ClusterSearch;
 import dev.ordeal.harness.search.Commands;
+import dev.ordeal.harness.search.Deadline;
+import dev.ordeal.harness.search.Recheck;
 import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.harness.target.Target;
@@ -406,5 +409,22 @@ class SystemShapesTests {
         .allMatch(each -> each.words().contains("for 100 s"));
     assertThat(search.outcome()).isNotEqualTo(SearchRecord.Outcome.PASSED);
     assertThat(new RunStore(store).list("explore")).hasSize(runs);
+  }
+
+  @Test
+  void a_scenario_that_does_not_wait_for_stalls_is_not_fixed_by_one() throws Exception {
+    ExplorationSpace space =
+        space(
+                new StandbyTarget(),
+                "register",
+                "restart=9000 patience=10s window=65536 onStall=doubt")
+            .withNodes(1);
+    Scenario scenario = RunOutcome.of(SeedPath.ofWalk(1).plan(space), SIMULATOR::run).scenario();
+
+    Recheck runs =
+        new Recheck.Runner(1, 1, Deadline.after(Duration.ofHours(1), () -> false), SIMULATOR)
+            .all(scenario, 1, Optional.empty());
+
+    assertThat(runs.example()).as(runs.words()).isPresent();
   }
 }

@@ -179,9 +179,12 @@ final class SearchRunner {
         || (suspect.isStall() && again.failure().isEmpty() && !lateRecoveries(again).isEmpty());
   }
 
-  /** Returns whether a repeat shows another failure, which is no less grave than the suspect. */
+  /**
+   * Returns whether a repeat shows another failure, which is no less grave. A loss is the gravest.
+   */
   private static boolean replaces(RunOutcome again, Failure suspect) {
     return !again.shows(suspect)
+        && !suspect.isLoss()
         && again
             .failure()
             .filter(other -> suspect.isWrongAnswer() ? other.isWrongAnswer() : !other.isStall())

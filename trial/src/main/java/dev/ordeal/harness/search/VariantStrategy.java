@@ -1,5 +1,6 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Strategy;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -42,8 +43,9 @@ final class VariantStrategy implements Strategy {
     return 0;
   }
 
+  /** A search writes onStall=doubt into scenarios itself, so that must excuse no stall. */
   @Override
   public boolean isFixed(String setting) {
-    return true;
+    return !setting.equals(Liveness.ON_STALL.name());
   }
 }

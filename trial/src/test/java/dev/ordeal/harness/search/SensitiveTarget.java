@@ -25,7 +25,8 @@ import java.util.concurrent.locks.LockSupport;
  * @param losesWith {@code kept} or {@code new} classes, {@code slow} or {@code exact} polling,
  *     {@code any} or {@code nothing}; with {@code endless}, a read with new classes does not end,
  *     and with {@code stuck} none does; {@code other-trace} is {@code any} with another trace on
- *     kept classes; {@code slow-or-invents} invents an element where {@code slow} loses none
+ *     kept classes; {@code exact-or-invents} loses as {@code exact} does, and else invents an
+ *     element
  */
 public record SensitiveTarget(String losesWith) implements Target {
   /** The state of the clients' process. */
@@ -64,8 +65,8 @@ public record SensitiveTarget(String losesWith) implements Target {
       case "new" -> !State.IS_KEPT;
       case "endless" -> !State.IS_KEPT && computesEndlessly();
       case "stuck" -> computesEndlessly();
-      case "slow", "slow-or-invents" -> pollsSlowly();
-      case "exact" -> !pollsSlowly();
+      case "slow" -> pollsSlowly();
+      case "exact", "exact-or-invents" -> !pollsSlowly();
       case "other-trace" -> {
         LockSupport.parkNanos(State.IS_KEPT ? 20_000_000 : 10_000_000);
         yield true;
@@ -115,7 +116,7 @@ public record SensitiveTarget(String losesWith) implements Target {
           set.add(operation.value());
           return CompletableFuture.completedFuture(Completion.ok(operation.value()));
         }
-        if (losesWith.equals("slow-or-invents") && !pollsSlowly()) {
+        if (losesWith.equals("exact-or-invents") && pollsSlowly()) {
           set.add(-1L - set.size());
         }
         return CompletableFuture.completedFuture(

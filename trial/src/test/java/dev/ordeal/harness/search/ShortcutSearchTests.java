@@ -132,9 +132,9 @@ class ShortcutSearchTests {
 
   @Test
   void another_wrong_answer_of_the_second_run_is_reported_without_a_third() throws Exception {
-    SearchRecord search = search("slow-or-invents");
+    SearchRecord search = search("exact-or-invents");
 
-    assertThat(search.failures()).singleElement().matches(each -> !each.words().contains("Lost"));
+    assertThat(search.failures()).singleElement().matches(each -> each.name().startsWith("lost"));
     assertThat(commands).singleElement().asString().contains("--set shortcuts=false");
     assertThat(new RunStore(store).list("explore")).hasSize(1);
   }
