@@ -149,7 +149,7 @@ class ShortcutSearchTests {
         search(
             "other-trace",
             Duration.ofHours(1),
-            SearchPlan.Ending.TRIALS,
+            SearchPlan.Ending.BUDGET, // It leaves out explaining, which tries kept classes itself.
             Optional.of(store.resolve("known")),
             SIMULATOR.reporting(used::add));
 
