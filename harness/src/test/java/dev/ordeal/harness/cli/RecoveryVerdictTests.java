@@ -160,4 +160,21 @@ class RecoveryVerdictTests {
         .containsPattern("known .* service counter");
     assertThat(result.exitCode()).isOne();
   }
+
+  @Test
+  void a_failure_that_needs_a_late_no_route_says_that_docker_may_differ() throws IOException {
+    String polls =
+        "set -- $$(getent hosts counter); until (: </dev/tcp/$$1/7000) 2>&1 | grep route; do sleep 1; done; exit 1";
+    Path file =
+        Files.writeString(
+            folder.resolve("outage.scenario"),
+            scenario(
+                files(WORKER.formatted(polls, "no")),
+                "counter,web,worker",
+                "wait 3s\nkill counter\nwait 60s"));
+
+    Result result = Result.of("replay", file.toString(), "--store=" + folder);
+
+    assertThat(result.out()).contains("worker stays down", "On Docker it sometimes hangs");
+  }
 }

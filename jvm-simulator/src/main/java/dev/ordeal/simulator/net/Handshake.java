@@ -22,6 +22,7 @@ final class Handshake {
   private final SocketTimer timer = new SocketTimer(this::retry);
   private final SocketTimer arp = new SocketTimer(this::endArp);
   private boolean awaitsArp;
+  private boolean knewNeighbour;
   private int retries;
   private boolean over;
 
@@ -84,6 +85,7 @@ final class Handshake {
           back.wasUsedAfter(0)
               ? server.endedAtNanos() + KNOWN_NEIGHBOUR_NANOS - from.internet().now()
               : 0;
+      knewNeighbour = known > 0;
       arp.set(Math.max(0, known) + ARP_NANOS);
     }
   }
@@ -91,6 +93,7 @@ final class Handshake {
   private void endArp() {
     awaitsArp = false;
     if (isServerGone()) {
+      from.foundNoRoute(knewNeighbour);
       fail(TcpPort.Failure.NO_ROUTE);
     }
   }

@@ -73,6 +73,7 @@ public final class HostNetwork {
   private boolean backsOff = true;
   private boolean probesClients;
   private boolean isProbedByClients;
+  private boolean hadLateNoRoute;
   private Map<String, String> nameFiles = Map.of();
 
   HostNetwork(Internet internet, String name, int index, InetAddress address) {
@@ -559,5 +560,17 @@ public final class HostNetwork {
   @Override
   public String toString() {
     return name;
+  }
+
+  void foundNoRoute(boolean isLate) {
+    hadLateNoRoute = isLate;
+  }
+
+  /**
+   * Returns whether its last "no route to host" had to wait for an ARP entry to expire. Linux draws
+   * that time at random.
+   */
+  public boolean hadLateNoRoute() {
+    return hadLateNoRoute;
   }
 }

@@ -73,6 +73,11 @@ public interface Containers {
     return List.of();
   }
 
+  /** Returns why a failure may not show on Docker. */
+  default List<String> caveatsOfFailure() {
+    return List.of();
+  }
+
   /** Says which service a slow start is waiting for. */
   default Optional<String> slowest() {
     return Optional.empty();

@@ -123,6 +123,9 @@ final class RecoveryEvidence {
               trial.nemesis().changedAtNanos() - trial.nemesis().firstChangeSince(soundNanos)
                   >= LASTING_NANOS));
     }
+    if (result.outcome().isFailure()) {
+      caveats.addAll(containers.caveatsOfFailure());
+    }
     RecoveryResult.Details details =
         new RecoveryResult.Details(
             stops.brief(),

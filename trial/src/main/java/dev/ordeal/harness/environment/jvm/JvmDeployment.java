@@ -613,6 +613,14 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public List<String> caveatsOfFailure() {
+    return hosts.values().stream().anyMatch(host -> host.network().hadLateNoRoute())
+        ? List.of(
+            "A connection to a stopped container hung, and then had no route. On Docker it sometimes hangs until the container is back.")
+        : List.of();
+  }
+
+  @Override
   public Optional<String> slowest() {
     return compose.flatMap(ComposeUp::slowest);
   }
