@@ -81,7 +81,8 @@ final class SearchRunner {
   }
 
   /**
-   * Runs a trial without waiting for a late recovery.
+   * Runs a trial without waiting for a late recovery. A wrong answer often follows a stall, and
+   * then no run needs to wait.
    *
    * @param took told the real time of the first run of programs
    * @param isDoubtful whether an outcome counts only once it has been checked without shortcuts
@@ -179,9 +180,7 @@ final class SearchRunner {
         || (suspect.isStall() && again.failure().isEmpty() && !lateRecoveries(again).isEmpty());
   }
 
-  /**
-   * Returns whether a repeat shows another failure, which is no less grave. A loss is the gravest.
-   */
+  /** Returns whether a repeat shows another failure that is at least as severe as the suspect. */
   private static boolean replaces(RunOutcome again, Failure suspect) {
     return !again.shows(suspect)
         && !suspect.isLoss()
@@ -296,7 +295,7 @@ final class SearchRunner {
       throws TrialException {
     if (isExcused(trial, seen)) {
       return doubted(
-          seen, Doubt.Kind.OTHER, "The cluster stalled, which with onStall=doubt is no failure.");
+          seen, Doubt.Kind.OTHER, "The cluster stalled, and onStall=doubt leaves that undecided.");
     }
     Work<RunOutcome> work =
         () ->

@@ -333,10 +333,7 @@ public final class Value {
     return (isReplaced() ? "the value of '" : "'") + shown + "'";
   }
 
-  /**
-   * Returns what is made of this value, and adds its position to an {@link
-   * IllegalArgumentException}.
-   */
+  /** Runs a parser, and adds the position of this value to its {@link IllegalArgumentException}. */
   public <T> T checked(Supplier<T> reader) {
     try {
       return reader.get();

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public record DiscardedFiles(String node, List<String> folders) {
   private static final int MOST = 4;
 
-  /** Files that are no data: Docker's own, logs, caches and locks. */
+  /** Files that hold no user data: Docker's own, logs, caches and locks. */
   private static final Pattern PASSING =
       Pattern.compile(
           "^/(var/)?(run|log|cache|dev|etc)(/|$)|^/tmp$|^/\\.|/(__pycache__|\\.cache|hsperfdata_\\w+|docker-init)(/|$)|\\.(pid|log|lock)$");
