@@ -195,7 +195,7 @@ class KnossosProcessTests {
         .isThrownBy(() -> judge(BUDGET, "missing"))
         .withMessageStartingWith(
             "Knossos cannot be asked: a part of it or of what it needs (Could not locate"
-                + " potemkin.clj) is not on the class path; build once with");
+                + " potemkin.clj) is not on the class path; name all its jars");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> judge(new Budget(Duration.ofSeconds(1), 1 << 20), "mute"))
         .withMessage("Knossos needs 64m of memory at least, and may use 1024k");
