@@ -5,12 +5,9 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
-import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.SelfDriven;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.walk.WalkStep;
@@ -33,9 +30,7 @@ final class SearchRunner {
   private final ShortcutCheck check;
   private final Confirmations confirmations;
   private final Shortcuts shortcuts;
-
-  /** The trials whose stall has been waited out. */
-  private final Set<SeedPath> awaited = ConcurrentHashMap.newKeySet();
+  private final SuspectCheck suspects;
 
   private final Set<Thread> abortable = ConcurrentHashMap.newKeySet();
   private final Set<Thread> neededForPass = ConcurrentHashMap.newKeySet();
@@ -44,6 +39,7 @@ final class SearchRunner {
   SearchRunner(ShortcutCheck check, Confirmations confirmations) {
     this.confirmations = confirmations;
     this.check = check;
+    this.suspects = new SuspectCheck(check);
     this.shortcuts = check.shortcuts();
   }
 
@@ -110,7 +106,7 @@ final class SearchRunner {
         return among(neededForPass, () -> check.outcome(sample, RunOutcome::unconfirmed, listener));
       }
       listener.suspected(trial.path(), seen);
-      Work<RunOutcome> confirmation = () -> confirm(sample, isDoubtful, listener);
+      Work<RunOutcome> confirmation = () -> suspects.confirm(sample, isDoubtful, listener);
       return seen.isStall()
           ? examineStall(trial, seen, confirmation)
           : confirmations.timing(confirmation);
@@ -136,86 +132,6 @@ final class SearchRunner {
       }
       return false;
     }
-  }
-
-  /**
-   * One run without shortcuts usually decides. Only if it disagrees is each shortcut examined by
-   * itself.
-   */
-  private RunOutcome confirm(Sample sample, Predicate<RunOutcome> isNew, SearchListener listener)
-      throws TrialException {
-    RunOutcome seen = sample.outcome();
-    Failure failure = seen.failure().orElseThrow();
-    TrialPlan exact = check.planToConfirm(sample);
-    Optional<RunOutcome> again = repeat(sample, exact, listener);
-    if (again.isPresent() && replaces(again.get(), failure) && isNew.test(again.get())) {
-      listener.note(sample.trial().path(), "failed in another way without shortcuts");
-      return check.onOwnJvms(sample.under(exact), again.get(), RunOutcome::of, listener);
-    }
-    // Without slowed polling a walk takes another course, which often misses a real failure.
-    if (again.isPresent()
-        && !decides(again.get(), failure)
-        && sample.trial().path().kind() != SeedPath.Kind.CELL
-        && SearchShortcut.WORLD.isIn(seen.plan())
-        && !SearchShortcut.WORLD.isIn(exact)
-        && check.dependence(SearchShortcut.WORLD::without, seen.scenario(), failure)
-            != ShortcutCheck.Dependence.NEEDED) {
-      again = repeat(sample, seen.plan(), listener);
-    }
-    if (again.isEmpty() || !decides(again.get(), failure)) {
-      return check.outcome(sample, RunOutcome::unconfirmed, listener);
-    }
-    if (!again.get().shows(failure)) {
-      return again.get();
-    }
-    awaited.add(sample.trial().path());
-    RunOutcome checked =
-        check.onOwnJvms(sample.under(again.get().plan()), seen, RunOutcome::of, listener);
-    return checked.equals(seen) ? again.get() : checked;
-  }
-
-  /** Returns whether a repeat shows the suspect, or that its stall was a late recovery. */
-  private static boolean decides(RunOutcome again, Failure suspect) {
-    return again.shows(suspect)
-        || (suspect.isStall() && again.failure().isEmpty() && !lateRecoveries(again).isEmpty());
-  }
-
-  /** Returns whether a repeat shows another failure that is at least as severe as the suspect. */
-  private static boolean replaces(RunOutcome again, Failure suspect) {
-    return !again.shows(suspect)
-        && !suspect.isLoss()
-        && again
-            .failure()
-            .filter(other -> suspect.isWrongAnswer() ? other.isWrongAnswer() : !other.isStall())
-            .isPresent();
-  }
-
-  /** Has the listener store a run with new classes, which waits out a stall. */
-  private Optional<RunOutcome> repeat(Sample sample, TrialPlan plan, SearchListener listener)
-      throws TrialException {
-    RunOutcome seen = sample.outcome();
-    SeedPath path = sample.trial().path();
-    if (seen.run().isEmpty()) {
-      return Optional.empty();
-    }
-    boolean hasSameCourse = !seen.isStall() && sample.under(plan).used().equals(sample.used());
-    Optional<Trace> trace =
-        hasSameCourse ? seen.run().map(SimulatedTrial::trace) : Optional.empty();
-    Optional<RunOutcome> again =
-        listener.repeat(path, seen, plan, trace).map(SearchListener.Repeat::outcome);
-    if (again.isPresent()) {
-      lateRecoveries(again.get()).forEach(words -> listener.note(path, words));
-      if (hasSameCourse
-          && again.get().failure().isPresent()
-          && !trace.equals(again.get().run().map(SimulatedTrial::trace))) {
-        shortcuts.stop(SearchShortcut.KEPT_CLASSES, path, listener);
-      }
-    }
-    return again;
-  }
-
-  private static List<String> lateRecoveries(RunOutcome outcome) {
-    return outcome.run().map(run -> run.course().lateRecoveries()).orElse(List.of());
   }
 
   /** A program that does not start in the JVM simulator gets its image's JVM, and no blame. */
@@ -279,8 +195,8 @@ final class SearchRunner {
   /** Waits for a late recovery, if an outcome is a stall that no stored run has waited out. */
   RunOutcome waitedOut(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
       throws TrialException {
-    return !awaited.remove(trial.path()) && seen.isStall()
-        ? examineStall(trial, seen, () -> withMorePatience(trial, seen, listener))
+    return !suspects.takeAwaited(trial.path()) && seen.isStall()
+        ? examineStall(trial, seen, () -> suspects.withMorePatience(trial, seen, listener))
         : seen;
   }
 
@@ -330,26 +246,6 @@ final class SearchRunner {
     TrialPlan usual =
         plan.with(plan.environment().with(Map.of(WINDOW, ProgramWorld.DEFAULT.window())));
     return RunOutcome.unconfirmed(usual, trial.runner().apply(check.quick())).isValid();
-  }
-
-  private RunOutcome withMorePatience(
-      Strategy.Choice trial, RunOutcome seen, SearchListener listener) throws TrialException {
-    listener.note(
-        trial.path(), "the cluster stalled; running it again with ten times the patience");
-
-    Sample sample = check.sample(trial, seen.plan(), RunOutcome::of);
-    RunOutcome waited = sample.outcome();
-    List<String> late = lateRecoveries(waited);
-    late.forEach(words -> listener.note(trial.path(), words));
-    if (late.isEmpty() && waited.shows(seen.failure().orElseThrow())) {
-      listener.note(
-          trial.path(), waited.run().orElseThrow().violations().get(0).violation().observed());
-      return check.onOwnJvms(sample, seen.onStall(OnStall.FAIL), RunOutcome::of, listener);
-    }
-    return waited.failure().isPresent()
-        ? check.onOwnJvms(
-            sample, check.onSameJvms(sample, RunOutcome::of, listener), RunOutcome::of, listener)
-        : waited;
   }
 
   private static RunOutcome doubted(RunOutcome stalled, Doubt.Kind kind, String why) {
