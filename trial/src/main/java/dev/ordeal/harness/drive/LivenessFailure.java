@@ -72,41 +72,54 @@ public class LivenessFailure {
         : List.of();
   }
 
-  static StoppedNodes noAnswer(List<String> in, String what, long nanos) {
+  static StoppedNodes noAnswer(List<String> in, String what, long nanos, Deployment deployment) {
     Violation violation =
         new Violation(
             NO_ANSWER,
             "a majority that runs and is connected serves its clients",
             "%s, but served no %s for %s s"
-                .formatted(ranConnected(in), what, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+                .formatted(
+                    state(in, nanos, deployment), what, TimeUnit.NANOSECONDS.toSeconds(nanos)));
     return new StoppedNodes(violation, in, false, List.of());
   }
 
-  static StoppedNodes leftBehind(List<String> nodes, long nanos) {
+  static StoppedNodes leftBehind(List<String> nodes, long nanos, Deployment deployment) {
     Violation violation =
         new Violation(
             LEFT_BEHIND,
             CATCHES_UP,
             "%s, but did not serve for %s s, while other nodes did"
-                .formatted(ranConnected(nodes), TimeUnit.NANOSECONDS.toSeconds(nanos)));
+                .formatted(state(nodes, nanos, deployment), TimeUnit.NANOSECONDS.toSeconds(nanos)));
     return new StoppedNodes(violation, nodes, false, List.of());
   }
 
-  static StoppedNodes staleCopy(List<String> nodes, long nanos) {
+  static StoppedNodes staleCopy(List<String> nodes, long nanos, Deployment deployment) {
     Violation violation =
         new Violation(
             LEFT_BEHIND,
             CATCHES_UP,
             "%s, but %s for %s s, while those of other nodes did"
-                .formatted(ranConnected(nodes), STALE_COPY, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+                .formatted(
+                    state(nodes, nanos, deployment),
+                    STALE_COPY,
+                    TimeUnit.NANOSECONDS.toSeconds(nanos)));
     return new StoppedNodes(violation, nodes, true, List.of());
   }
 
-  private static String ranConnected(List<String> nodes) {
-    return String.join(" ", nodes)
-        + " ran and "
-        + (nodes.size() == 1 ? "was" : "were")
-        + " connected";
+  /** A restart policy keeps a node that crashes again and again from counting as exited. */
+  private static String state(List<String> nodes, long silentNanos, Deployment deployment) {
+    List<String> crashed =
+        deployment instanceof SimulatedPrograms programs
+            ? nodes.stream()
+                .filter(
+                    node -> programs.hasCrashedSince(node, deployment.loop().now() - silentNanos))
+                .toList()
+            : List.of();
+    return (crashed.isEmpty()
+            ? "%s ran and %s connected"
+            : "%s %s connected (%s crashed and restarted)")
+        .formatted(
+            String.join(" ", nodes), nodes.size() == 1 ? "was" : "were", String.join(" ", crashed));
   }
 
   static StoppedNodes cannotStart(String node, Deployment deployment) {

@@ -179,7 +179,7 @@ final class ReplicaCheck {
 
   private void giveUp(boolean othersGetWrites, long nanos) {
     if (othersGetWrites) {
-      fail(LivenessFailure.staleCopy(behind, nanos));
+      fail(LivenessFailure.staleCopy(behind, nanos, trial.deployment()));
     } else {
       String why =
           isWritten

@@ -63,8 +63,8 @@ public final class Stalls {
   public StoppedNodes stopped(List<String> silent, boolean othersServe, String what) {
     long nanos = liveness.stoppedAfterNanos();
     return othersServe
-        ? LivenessFailure.leftBehind(silent, nanos)
-        : LivenessFailure.noAnswer(silent, what, nanos);
+        ? LivenessFailure.leftBehind(silent, nanos, deployment)
+        : LivenessFailure.noAnswer(silent, what, nanos, deployment);
   }
 
   /**

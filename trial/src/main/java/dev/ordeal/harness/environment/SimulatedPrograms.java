@@ -132,6 +132,11 @@ public interface SimulatedPrograms {
     return false;
   }
 
+  /** Returns whether a node that is a service of a Compose file has crashed since a time. */
+  default boolean hasCrashedSince(String node, long nanos) {
+    return false;
+  }
+
   /**
    * Describes the first crash of each service of a Compose file since a time.
    *

@@ -759,6 +759,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public boolean hasCrashedSince(String node, long nanos) {
+    return machines.get(node).crashSince(nanos).isPresent();
+  }
+
+  @Override
   public void forgetLeaders() {
     cluster.forgetLeaders();
   }

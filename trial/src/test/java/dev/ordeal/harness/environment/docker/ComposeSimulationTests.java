@@ -409,6 +409,26 @@ class ComposeSimulationTests {
   }
 
   @Test
+  void a_node_that_crashes_at_every_restart_is_not_said_to_have_run() throws Exception {
+    Path compose =
+        file(
+            """
+            services:
+              store:
+                image: debian:bookworm-slim
+                restart: always
+                command: sh -c 'mkdir /lock && exec perl /files/store.pl 8080'
+                volumes: ["%s/files:/files:ro", /srv]
+            """
+                .formatted(project));
+
+    Verdict verdict =
+        run(trial(compose).nemesis("kill:n1@1s+1s").timeLimit(Duration.ofSeconds(3))).verdict();
+
+    assertThat(verdict.reason()).contains("n1 crashed and restarted").doesNotContain("ran and");
+  }
+
+  @Test
   @Tag("nightly")
   void a_restart_policy_hides_no_crash_loop() throws Exception {
     TrialResult result =
