@@ -24,7 +24,7 @@ public enum ContainerSetting {
       image build extends profiles pull_policy platform=linux|(linux/)?(amd64|x86[_-]64|arm64|aarch64)(/.*)?
       """,
       "Image platform=linux(/amd64|/arm64)?",
-      "only for the processor of your machine. An image that the engine has is not pulled again"),
+      "only for the processor of your machine"),
   TERMINAL(Treatment.SIMULATED, "tty", "Tty", "nobody types, and the log has no carriage returns"),
   HEALTH(
       Treatment.SIMULATED,
@@ -35,12 +35,12 @@ public enum ContainerSetting {
       Treatment.SIMULATED,
       "depends_on.*.{condition,required,restart} links",
       "",
-      "order the first start. As on Docker, a restart waits for nothing. `restart` needs tests or test commands"),
+      "order only the first start, as on Docker"),
   START_HOOKS(
       Treatment.SIMULATED,
       "post_start.{command,user,working_dir,environment}",
       "",
-      "runs once in each new or wiped container. Dependent services and clients wait for it"),
+      "runs once in each new or wiped container"),
   RESTART(
       Treatment.SIMULATED,
       "restart deploy.restart_policy.{condition,max_attempts}",
@@ -62,7 +62,7 @@ public enum ContainerSetting {
       NetworkingConfig.EndpointsConfig.*.Aliases PortBindings PublishAllPorts
       /networks.{Name,Internal}
       """,
-      "a container reaches and resolves those with which it shares a network. A stopped one has no name. Clients reach all"),
+      "a container reaches and resolves those with which it shares a network"),
   MOUNTS(
       Treatment.SIMULATED,
       """
