@@ -1,9 +1,9 @@
 package dev.ordeal.harness.nightly;
 
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.environment.ShutdownHook;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.search.ShutdownHook;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;

@@ -47,7 +47,7 @@ public final class WorkDirectory {
   /** Holds the directories of the nodes. */
   private final Path nodes;
 
-  private Optional<Thread> exitHook = Optional.empty();
+  private Optional<ShutdownHook> exitHook = Optional.empty();
 
   private WorkDirectory(Path root) {
     this(root, root);
@@ -134,9 +134,9 @@ public final class WorkDirectory {
             Stream.of(root, root.resolve(OWNER), file)
                 .map(Path::toFile)
                 .forEach(File::deleteOnExit);
-    exitHook = Optional.of(new Thread(mark, "ordeal-delete"));
+    exitHook = Optional.of(new ShutdownHook(mark));
     try {
-      exitHook.ifPresent(Runtime.getRuntime()::addShutdownHook);
+      exitHook.ifPresent(ShutdownHook::install);
     } catch (IllegalStateException alreadyEnding) {
       mark.run();
     }
@@ -294,10 +294,6 @@ public final class WorkDirectory {
             return FileVisitResult.CONTINUE;
           }
         });
-    try {
-      exitHook.ifPresent(Runtime.getRuntime()::removeShutdownHook);
-    } catch (IllegalStateException alreadyEnding) {
-      // The hook finds nothing left.
-    }
+    exitHook.ifPresent(ShutdownHook::close);
   }
 }

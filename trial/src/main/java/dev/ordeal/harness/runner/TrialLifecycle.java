@@ -17,6 +17,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.environment.ShutdownHook;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.jvm.StartDate;
@@ -178,9 +179,9 @@ public final class TrialLifecycle {
   /** Runs steps while the run is locked and logged, and the end of the JVM interrupts them. */
   private <T> T guarded(RunDirectory run, Steps<T> steps) throws TrialException {
     RunLock lock = lock(run);
-    Thread hook = new Thread(this::interruptAndAwait, "ordeal-interrupt");
+    ShutdownHook hook = new ShutdownHook(this::interruptAndAwait);
     try {
-      Runtime.getRuntime().addShutdownHook(hook);
+      hook.install();
     } catch (IllegalStateException e) { // This JVM is ending already.
       throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);
     }
@@ -201,7 +202,7 @@ public final class TrialLifecycle {
         maskNodes(run);
       }
       tornDown.countDown();
-      forget(hook);
+      hook.close();
     }
   }
 
@@ -219,14 +220,6 @@ public final class TrialLifecycle {
       return RunLock.on(run);
     } catch (IOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
-    }
-  }
-
-  private static void forget(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException alreadyEnding) {
-      LOG.debug("the JVM is ending");
     }
   }
 

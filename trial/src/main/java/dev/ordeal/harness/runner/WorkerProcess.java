@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.ShutdownHook;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.worker.WorkerContainer;
 import dev.ordeal.harness.environment.worker.WorkerEngine;
@@ -38,7 +39,7 @@ final class WorkerProcess implements AutoCloseable {
   /** The exit code of {@code docker run} if the engine refuses. */
   private static final int NOT_CREATED = 125;
 
-  private final Thread hook = new Thread(this::end, "ordeal-worker-end");
+  private final ShutdownHook hook = new ShutdownHook(this::end);
   private final CompletableFuture<Void> printed = new CompletableFuture<>();
   private final List<String> options;
   private Process process;
@@ -104,7 +105,7 @@ final class WorkerProcess implements AutoCloseable {
       Optional<WorkerEngine> engine, Path address, ServerSocketChannel server)
       throws IOException, TrialException {
     try {
-      Runtime.getRuntime().addShutdownHook(hook);
+      hook.install();
     } catch (IllegalStateException alreadyEnding) {
       throw interrupted(alreadyEnding);
     }
@@ -247,7 +248,7 @@ final class WorkerProcess implements AutoCloseable {
         debuggers.get().close();
       }
       end();
-      Runtime.getRuntime().removeShutdownHook(hook);
+      hook.close();
     } catch (IOException | IllegalStateException e) {
       // The hook ends it.
     }

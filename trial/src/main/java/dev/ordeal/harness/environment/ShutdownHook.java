@@ -1,4 +1,4 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.harness.environment;
 
 /** Runs an action if the JVM ends, as on Ctrl-C, between {@link #install} and {@link #close}. */
 public final class ShutdownHook implements AutoCloseable {
@@ -8,6 +8,7 @@ public final class ShutdownHook implements AutoCloseable {
     thread = new Thread(action, "ordeal-shutdown");
   }
 
+  /** Throws {@link IllegalStateException} if the JVM is ending already. */
   public void install() {
     Runtime.getRuntime().addShutdownHook(thread);
   }
