@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
@@ -233,7 +234,7 @@ class ImageJavaTests {
   @Tag("nightly")
   @CsvSource({
     "none, 0, also passed a short run on the image's own JVM",
-    "always, 1, failed on JDK 25 and on the image's own JVM",
+    "always, 1, app does not recover",
     "hosted, 0, had another verdict on JDK 25",
     "own, 1, had another verdict on JDK 25"
   })
@@ -247,11 +248,17 @@ class ImageJavaTests {
             "--set=recovery-limit=5s",
             "--nemesis=kill",
             "--seed=1",
-            "--seeds=1",
+            "--seeds=2",
+            "--stop-after=1",
             "--threads=1",
             "--store=" + folder.resolve("runs"));
 
     assertThat(result.exitCode()).as("%s", result).isEqualTo(exitCode);
     assertThat(result.out()).contains(note);
+    if (exitCode == ExitCode.INVALID) {
+      assertThat(folder.resolve("runs/explore/latest/shrunk.scenario"))
+          .content(UTF_8)
+          .doesNotContain("imageJava=\"hosted\"");
+    }
   }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -151,10 +152,9 @@ class KeptDiskTests {
   }
 
   /** Returns the summary, from the table on. */
-  private String search(String faults, int exitCode) throws Exception {
-    Result result =
-        Result.inOwnJvm(
-            Map.of(),
+  private String search(String faults, int exitCode, String... options) throws Exception {
+    Stream<String> usual =
+        Stream.of(
             "explore",
             "--compose=" + compose,
             "--set=tests=db: sleep 1; sh /app/tests",
@@ -165,6 +165,8 @@ class KeptDiskTests {
             "--seeds=4",
             "--threads=1",
             "--store=" + folder.resolve("runs"));
+    Result result =
+        Result.inOwnJvm(Map.of(), Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
     assertThat(result.exitCode()).as("%s", result).isEqualTo(exitCode);
     return result.out().substring(result.out().lastIndexOf("\nservice "));
   }
@@ -197,7 +199,11 @@ class KeptDiskTests {
         ":",
         "id=/proc/sys/kernel/random/boot_id; [ -e boot ] || cat $id >boot; sync; grep -f boot $id");
 
-    assertThat(search("kill,power", ExitCode.INVALID)).contains("NEVER").doesNotContain("afresh");
+    // Without these settings, the failed cell would be stored from a fresh boot.
+    assertThat(
+            search("kill,power", ExitCode.INVALID, "--set=shortcuts=true", "--set=keptDisks=true"))
+        .contains("NEVER")
+        .doesNotContain("afresh");
     Path runs = folder.resolve("runs");
     assertThat(
             Result.inOwnJvm(Map.of(), "replay", runs + "/explore/latest", "--store=" + runs).out())
