@@ -16,7 +16,7 @@ import java.util.Map;
 public final class Later {
   private Later() {}
 
-  /** Takes a scenario file. */
+  /** Takes a scenario file, whose own settings of the world come first. */
   public static void main(String[] args) throws Exception {
     Map<String, Object> world =
         new HashMap<>(Map.of("shortcuts", true, "keptDisks", true, "imageJava", "hosted"));
@@ -24,6 +24,7 @@ public final class Later {
     Scenario given =
         ScenarioReader.read(
             Files.readString(Path.of(args[0])), Registry.load(), new SimEnvironment());
+    world.putAll(given.plan().environment().settings());
     Scenario scenario = given.with(given.plan().with(given.plan().environment().with(world)));
     try (TrialSimulator simulator = new TrialSimulator().keepingClasses()) {
       for (String which : List.of("the first", "a later")) {
