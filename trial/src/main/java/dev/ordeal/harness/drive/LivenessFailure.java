@@ -115,11 +115,12 @@ public class LivenessFailure {
                     node -> programs.hasCrashedSince(node, deployment.loop().now() - silentNanos))
                 .toList()
             : List.of();
-    return (crashed.isEmpty()
-            ? "%s ran and %s connected"
-            : "%s %s connected (%s crashed and restarted)")
-        .formatted(
-            String.join(" ", nodes), nodes.size() == 1 ? "was" : "were", String.join(" ", crashed));
+    String names = String.join(" ", nodes);
+    String verb = nodes.size() == 1 ? "was" : "were";
+    return crashed.isEmpty()
+        ? "%s ran and %s connected".formatted(names, verb)
+        : "%s %s connected (%s crashed and restarted)"
+            .formatted(names, verb, String.join(" ", crashed));
   }
 
   static StoppedNodes cannotStart(String node, Deployment deployment) {
