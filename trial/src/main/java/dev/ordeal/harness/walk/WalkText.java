@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param roundsMax it ends after so many rounds, if the time limit does not come first
  * @param faults the faults that it may use
  * @param load how many writes the nodes that are out miss in one of its rounds
- * @param cell its number among the {@link RecoveryTrials}, if it is one of them
+ * @param cell its number among the {@code RecoveryTrials}, if it is one of them
  */
 public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, OptionalInt cell) {
   /** How it chooses its steps. */
