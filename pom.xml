@@ -628,6 +628,8 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>-Werror</arg>
+                <!-- A broken link would stop the Javadoc of a release. -->
+                <arg>-Xdoclint:reference/protected</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated.*</arg>
