@@ -1,6 +1,7 @@
 package dev.ordeal.benchmarks.mutants;
 
 import dev.ordeal.harness.bench.CpuClock;
+import dev.ordeal.harness.environment.ShutdownHook;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +16,7 @@ final class RunningCommand implements AutoCloseable {
 
   private final Process process;
   private final CpuClock clock;
-  private final Thread hook = new Thread(this::stop);
+  private final ShutdownHook hook = new ShutdownHook(this::stop);
 
   RunningCommand(List<String> command, Map<String, String> variables, Path log) throws IOException {
     ProcessBuilder builder =
@@ -23,7 +24,7 @@ final class RunningCommand implements AutoCloseable {
     builder.environment().putAll(variables);
     process = builder.start();
     clock = new CpuClock(process.toHandle());
-    Runtime.getRuntime().addShutdownHook(hook);
+    hook.install();
   }
 
   boolean isAlive() {
@@ -48,7 +49,7 @@ final class RunningCommand implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    Runtime.getRuntime().removeShutdownHook(hook);
+    hook.close();
   }
 
   private void stop() {

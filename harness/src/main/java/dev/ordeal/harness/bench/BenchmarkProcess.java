@@ -1,5 +1,6 @@
 package dev.ordeal.harness.bench;
 
+import dev.ordeal.harness.environment.ShutdownHook;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -23,7 +24,7 @@ public final class BenchmarkProcess implements AutoCloseable {
 
   private final String classPath;
   private final Path directory;
-  private final Thread hook = new Thread(this::stop, "ordeal-bench-stop");
+  private final ShutdownHook hook = new ShutdownHook(this::stop);
   private Process jmh;
   private boolean stopped;
 
@@ -35,7 +36,7 @@ public final class BenchmarkProcess implements AutoCloseable {
   public BenchmarkProcess(String classPath) throws IOException {
     this.classPath = classPath;
     this.directory = Files.createTempDirectory("ordeal-bench");
-    Runtime.getRuntime().addShutdownHook(hook);
+    hook.install();
   }
 
   /**
@@ -132,6 +133,9 @@ public final class BenchmarkProcess implements AutoCloseable {
   }
 
   private synchronized void stop() {
+    if (stopped) {
+      return;
+    }
     stopped = true;
     if (jmh != null) {
       List<ProcessHandle> all = new ArrayList<>(jmh.descendants().toList());
@@ -151,11 +155,7 @@ public final class BenchmarkProcess implements AutoCloseable {
   /** Stops JMH if it still runs. */
   @Override
   public void close() {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException shuttingDown) {
-      return; // The hook is running already.
-    }
     stop();
+    hook.close();
   }
 }

@@ -249,7 +249,7 @@ final class WorkerProcess implements AutoCloseable {
       }
       end();
       hook.close();
-    } catch (IOException | IllegalStateException e) {
+    } catch (IOException e) {
       // The hook ends it.
     }
   }
