@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
@@ -20,6 +19,7 @@ import dev.ordeal.testing.Needs;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -233,32 +233,38 @@ class ImageJavaTests {
   @ParameterizedTest
   @Tag("nightly")
   @CsvSource({
-    "none, 0, also passed a short run on the image's own JVM",
-    "always, 1, app does not recover",
-    "hosted, 0, had another verdict on JDK 25",
-    "own, 1, had another verdict on JDK 25"
+    "none, false, 0, also passed a short run on the image's own JVM",
+    "always, false, 1, app does not recover",
+    "always, true, 1, failed on JDK 25 and on the image's own JVM",
+    "hosted, false, 0, had another verdict on JDK 25",
+    "own, false, 1, had another verdict on JDK 25"
   })
-  void the_own_jvm_decides_a_search(String flaw, int exitCode, String note) throws Exception {
-    Result result =
-        Result.inOwnJvm(
-            Map.of(),
-            "explore",
-            "--compose=" + stack("exec " + PROGRAM + " " + flaw, "sleep 1; " + ASK),
-            "--set=tests=app: sh /app/tests",
-            "--set=recovery-limit=5s",
-            "--nemesis=kill",
-            "--seed=1",
-            "--seeds=2",
-            "--stop-after=1",
-            "--threads=1",
-            "--store=" + folder.resolve("runs"));
+  void the_own_jvm_decides_a_search(String flaw, boolean asksForHosted, int exitCode, String note)
+      throws Exception {
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "explore",
+                "--compose=" + stack("exec " + PROGRAM + " " + flaw, "sleep 1; " + ASK),
+                "--set=tests=app: sh /app/tests",
+                "--set=recovery-limit=5s",
+                "--nemesis=kill",
+                "--seed=1",
+                "--seeds=2",
+                "--stop-after=1",
+                "--threads=1",
+                "--store=" + folder.resolve("runs")));
+    if (asksForHosted) {
+      words.add("--set=imageJava=hosted");
+    }
+
+    Result result = Result.inOwnJvm(Map.of(), words.toArray(String[]::new));
 
     assertThat(result.exitCode()).as("%s", result).isEqualTo(exitCode);
     assertThat(result.out()).contains(note);
     if (exitCode == ExitCode.INVALID) {
-      assertThat(folder.resolve("runs/explore/latest/shrunk.scenario"))
-          .content(UTF_8)
-          .doesNotContain("imageJava=\"hosted\"");
+      String scenario = Files.readString(folder.resolve("runs/explore/latest/shrunk.scenario"));
+      assertThat(scenario.contains("imageJava=\"hosted\"")).as(scenario).isEqualTo(asksForHosted);
     }
   }
 }
