@@ -17,6 +17,8 @@ import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.report.Availability;
+import dev.ordeal.report.FaultAvailability;
+import dev.ordeal.report.FaultWindow;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.testing.Rounds;
 import dev.ordeal.workload.WorkloadPlan;
@@ -73,8 +75,13 @@ class WalkTests {
           .as("seed %d: %s", seed, run.verdict().reason())
           .isEqualTo(Verdict.Status.VALID);
       assertThat(Availability.of(run.history()).faults())
+          .as("seed %d", seed)
+          .map(FaultAvailability::fault)
+          .allMatch(FaultWindow::healed)
+          // A node may not touch its disk while the fault lasts.
+          .filteredOn(each -> !(each.fault().equals("disk") && each.installing().unobserved()))
           .hasSizeGreaterThan(5)
-          .allMatch(each -> each.fault().installing().installed() && each.fault().healed());
+          .allMatch(each -> each.installing().installed());
     }
   }
 
