@@ -226,8 +226,9 @@ public record GaleraTarget(Settings settings)
                 Map.of(
                     "workload", "set",
                     "nodes", "3",
-                    "nemesis", "kill:all@5s+1s,kill:all@13s+1s",
-                    "time-limit", "18s"))));
+                    // A kill just after a flush loses nothing, and a restart can take 10 s.
+                    "nemesis", "kill:all@5s+1s,kill:all@20s+1s,kill:all@35s+1s",
+                    "time-limit", "40s"))));
   }
 
   @Override
