@@ -71,9 +71,13 @@ class WalkTests {
       SimulatedTrial run =
           SimulatedTrial.of(walk(seed).workload(REGISTRY.workload(workload)).plan());
 
+      // A dequeue that times out on a slow disk may have taken an element.
+      boolean mayBeUnknown =
+          run.history().calls().stream()
+              .anyMatch(call -> call.indeterminate() && call.operation().f().equals("dequeue"));
       assertThat(run.verdict().status())
           .as("seed %d: %s", seed, run.verdict().reason())
-          .isEqualTo(Verdict.Status.VALID);
+          .isIn(Verdict.Status.VALID, mayBeUnknown ? Verdict.Status.UNKNOWN : Verdict.Status.VALID);
       assertThat(Availability.of(run.history()).faults())
           .as("seed %d", seed)
           .map(FaultAvailability::fault)
