@@ -293,6 +293,13 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
       say("disk=posix undoes a rename whose folder was not synced; ext4 may keep it");
     }
     say("shrunk: " + replay(kept));
+    if (!shrunk.isMinimal()) {
+      Path file = kept.directory().resolve(FailureStore.SCENARIO);
+      say(
+          "shrinking stopped early, so the failure may need less; to go on: "
+              + Shell.ordeal("explain", "--shrink", "--time-limit", "15m", file)
+              + UserClassPath.option());
+    }
     if (!shrunk
         .outcome()
         .plan()
