@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.scenario.ScenarioSource;
@@ -89,7 +90,7 @@ final class MachineDifferences {
                         + Shell.ordeal("recheck", file)
                         + UserClassPath.option())
             .orElse("");
-    return Architecture.current()
+    return WorkerHost.architecture()
         .filter(now -> now != then)
         .map(
             now ->

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.environment.docker.TestEngine;
 import dev.ordeal.harness.installed.CommandResult;
+import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;
@@ -102,6 +104,20 @@ class WorkerContainerTests {
         .containsPattern("FAILED .*needs JDK 25 .* install Docker. To skip");
     assertThat(project().test(BINDS, "-Dordeal.skipIfUnsupported=true"))
         .contains("reads_the_folder(World) ABORTED");
+  }
+
+  /** Under Rosetta, the launcher's JVM has another processor than Docker's engine. */
+  @Test
+  void a_scenario_belongs_to_the_processor_of_the_engine() throws Exception {
+    TestEngine.engine();
+    Architecture engine = Architecture.current().orElseThrow();
+    Architecture launcher = engine == Architecture.AMD64 ? Architecture.ARM64 : Architecture.AMD64;
+    variables.put("JAVA_TOOL_OPTIONS", "-Dos.arch=" + launcher.machine());
+
+    assertThat(project().ordeal("explore", "--plant=M09", "--seed=1", "--threads=1", "--store=."))
+        .endsWith("exit 1");
+    String scenario = Files.readString(directory.resolve("latest/shrunk.scenario"));
+    assertThat(ScenarioText.processor(scenario).orElse(Architecture.AMD64)).isEqualTo(engine);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static dev.ordeal.history.text.Json.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.Races;
+import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
@@ -62,9 +63,11 @@ public final class ScenarioText {
     TrialPlan plan = scenario.plan();
     StringBuilder text = new StringBuilder();
     title.forEach(line -> text.append("# ").append(line).append('\n'));
-    Architecture.current()
-        .filter(own -> own != Architecture.AMD64 && !title.isEmpty())
-        .ifPresent(own -> text.append(RECORDED_ON).append(own.dockerName()).append('\n'));
+    if (!title.isEmpty()) {
+      WorkerHost.architecture()
+          .filter(own -> own != Architecture.AMD64)
+          .ifPresent(own -> text.append(RECORDED_ON).append(own.dockerName()).append('\n'));
+    }
     Judge judge = Judge.of(plan.target());
     boolean isStack = judge == Judge.TESTS;
     boolean stepsOnly = scenario.isWalk() && !scenario.hasTimedOperations();
