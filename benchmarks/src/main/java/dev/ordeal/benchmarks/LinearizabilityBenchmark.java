@@ -19,9 +19,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * How long does it take to judge a history of registers in memory, from its events paired already
- * to a verified verdict? On one thread if {@code -jvmArgsAppend -XX:ActiveProcessorCount=1} says
- * so.
+ * Measures the time to check a register history and verify the verdict. The history is in memory,
+ * with its events already paired. For one thread, add {@code -jvmArgsAppend
+ * -XX:ActiveProcessorCount=1}.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The settings of a container that no image can have.
  *
- * @param groups that its user is in besides the image's, as names or numbers
+ * @param groups additional groups of the container's user, as names or numbers
  * @param terminal whether the standard streams of its program are a terminal
  * @param openInput whether reading the standard input waits for ever
  */
