@@ -67,13 +67,13 @@ public final class Limits {
 
   /** Returns a message in one line, without its middle if it quotes a long text. */
   public static String shortened(String message) {
-    String text = String.valueOf(message);
+    String text = String.valueOf(message).replace("\n", "\\n").replace("\r", "\\r");
     if (text.length() > MESSAGE_CHARACTERS) {
       text =
           text.substring(0, KEPT_CHARACTERS)
               + " … "
               + text.substring(text.length() - KEPT_CHARACTERS);
     }
-    return text.replace("\n", "\\n").replace("\r", "\\r");
+    return text;
   }
 }
