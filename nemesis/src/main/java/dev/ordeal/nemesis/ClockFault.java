@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -124,8 +125,8 @@ public record ClockFault(List<Kind> kinds) implements Fault {
         new Skew(
             Variants.find(FAMILY, details.word("kind"), List.of(Kind.values()), Kind::word),
             details.nodes(),
-            details.number("nanos"),
-            Math.toIntExact(details.number("ratePerMillion"))));
+            details.time("nanos", TimeUnit.NANOSECONDS),
+            details.between("ratePerMillion", -1_000_000, Integer.MAX_VALUE)));
   }
 
   private record Skewed(String what, Skew skew) implements NodeInjection {

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -152,7 +153,7 @@ public record DiskFault(List<Kind> kinds) implements Fault {
     if (!details.json().containsKey(MILLIS)) {
       return 0;
     }
-    long millis = details.number(MILLIS);
+    long millis = details.time(MILLIS, TimeUnit.MILLISECONDS);
     if (kind != Kind.SLOW || millis < 1) {
       throw new IllegalArgumentException(
           "'millis' says how long each fsync of a slow disk takes, at least 1; found %d for %s"

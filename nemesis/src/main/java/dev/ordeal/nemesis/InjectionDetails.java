@@ -2,6 +2,7 @@ package dev.ordeal.nemesis;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads recorded {@link FaultInjection#details}; an error names the field and what it should be.
@@ -10,6 +11,8 @@ import java.util.Map;
  * @param json its details, by name
  */
 record InjectionDetails(String family, Map<String, Object> json) {
+  /** Times are added to clocks, which count nanoseconds and overflow after 292 years. */
+  private static final int YEARS_MAX = 100;
 
   /** Returns the victims; at least one. */
   List<String> nodes() {
@@ -32,11 +35,25 @@ record InjectionDetails(String family, Map<String, Object> json) {
   }
 
   int positive(String name) {
+    return between(name, 1, Integer.MAX_VALUE);
+  }
+
+  int between(String name, int least, int greatest) {
     long number = number(name);
-    if (number < 1 || number > Integer.MAX_VALUE) {
-      throw wrong(name, "a number from 1 to " + Integer.MAX_VALUE);
+    if (number < least || number > greatest) {
+      throw wrong(name, "a number from " + least + " to " + greatest);
     }
     return (int) number;
+  }
+
+  /** Returns a length of time in its own unit; it may be negative. */
+  long time(String name, TimeUnit unit) {
+    long number = number(name);
+    long longest = unit.convert(YEARS_MAX * 365L, TimeUnit.DAYS);
+    if (number < -longest || number > longest) {
+      throw wrong(name, "a time of at most " + YEARS_MAX + " years");
+    }
+    return number;
   }
 
   String word(String name) {
@@ -46,7 +63,7 @@ record InjectionDetails(String family, Map<String, Object> json) {
     return word;
   }
 
-  long number(String name) {
+  private long number(String name) {
     Object value = json.get(name);
     if (!(value instanceof Integer || value instanceof Long)) {
       throw wrong(name, "a whole number");

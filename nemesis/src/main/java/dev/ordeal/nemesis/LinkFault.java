@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -159,9 +160,9 @@ public record LinkFault(Kind kind, List<NodeSelector> selectors, boolean isOfOne
             kind,
             details.nodes(),
             Variants.find(kind.word(), details.word("way"), WAYS, Way::word),
-            Math.toIntExact(details.number("perMillion")),
-            details.number("nanos"),
-            details.number("jitterNanos")));
+            details.between("perMillion", 1, 1_000_000),
+            details.time("nanos", TimeUnit.NANOSECONDS),
+            details.time("jitterNanos", TimeUnit.NANOSECONDS)));
   }
 
   private record Impaired(String what, Impairment impairment) implements FaultInjection {

@@ -1,13 +1,17 @@
 package dev.ordeal.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a history keeps of a strike is enough to strike the same again. */
 class RepeatedInjectionTests {
@@ -47,6 +51,27 @@ class RepeatedInjectionTests {
                 Faults.BUILT_IN.repeat(
                     "disk", "", Map.of("kind", "full", "nodes", List.of("n1"), "millis", 2_000)))
         .hasMessageEndingWith("at least 1; found 2000 for full");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "delay, perMillion, a number from 1 to 1000000",
+    "delay, nanos, a time of at most 100 years",
+    "delay, jitterNanos, a time of at most 100 years",
+    "clock, nanos, a time of at most 100 years",
+    "clock, ratePerMillion, a number from -1000000 to 2147483647",
+    "disk, millis, a time of at most 100 years"
+  })
+  void refuses_a_number_that_would_overflow(String family, String name, String right) {
+    FaultInjection strike = Faults.BUILT_IN.family(family).choose(AIM, new SplittableRandom(1));
+    for (long number : List.of(Long.MIN_VALUE, Long.MAX_VALUE)) {
+      Map<String, Object> details = new HashMap<>(strike.details());
+      details.put(name, number);
+
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> Faults.BUILT_IN.repeat(family, "", details))
+          .withMessage("the details of %s need %s in '%s', found %d", family, right, name, number);
+    }
   }
 
   @Test
