@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,9 @@ class FuzzTests {
                   + " \\u00 \t \r \n \0 \033[0m \u00e4 \u00c2\u00a0 \u00ff\u00fe &a *a <<: !!int"
                   + " !!float ~ --- = s 2024-02-30T25:00Z \"\" [] {}")
               .split(" ", -1));
+
+  private static final List<String> NOT_FOR_USERS =
+      List.of("\n", "Exception", "com.fasterxml", "Feature");
 
   @TempDir Path folder;
 
@@ -113,6 +117,7 @@ class FuzzTests {
 
   private void fuzz(List<String> samples, Reader reader) throws IOException {
     Path file = folder.resolve("damaged");
+    List<String> failures = new ArrayList<>();
     int refused = 0;
     for (long seed = FIRST_SEED; seed < FIRST_SEED + FILES; seed++) {
       Random random = new Random(new SplittableRandom(seed).nextLong());
@@ -120,19 +125,23 @@ class FuzzTests {
       for (int i = random.nextInt(3); i >= 0; i--) {
         text = damaged(text, random);
       }
+      // A new file, since ext4 flushes one that is overwritten.
+      Files.deleteIfExists(file);
       Files.writeString(file, text, ISO_8859_1);
       try {
         reader.read(file);
       } catch (MalformedHistoryException | TextException | ScenarioException | FileException e) {
         refused++;
-        assertThat(e.getMessage())
-            .as("seed %s", seed)
-            .hasSizeLessThan(1500)
-            .doesNotContain("\n", "Exception", "com.fasterxml", "Feature");
+        String message = e.getMessage();
+        if (message.length() >= 1500 || NOT_FOR_USERS.stream().anyMatch(message::contains)) {
+          failures.add("seed %d is refused with: %s".formatted(seed, message));
+        }
       } catch (IOException | RuntimeException | StackOverflowError e) {
-        throw new AssertionError("seed " + seed + ": " + Limits.shortened(text), e);
+        failures.add(
+            "seed %d: %s%n%s".formatted(seed, Limits.shortened(text), Throwables.getStackTrace(e)));
       }
     }
+    assertThat(failures).isEmpty();
     assertThat(refused).isBetween(FILES / 10, FILES - FILES / 100);
   }
 
