@@ -23,6 +23,7 @@ import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.testing.Rounds;
 import dev.ordeal.workload.WorkloadPlan;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,9 @@ class WalkTests {
   @MethodSource("workloads")
   @Tag("search")
   void a_correct_store_passes_with_every_workload(String workload) throws Exception {
-    for (long seed = 1; seed <= Rounds.of(1, 50); seed++) {
+    int seeds = Rounds.of(1, 50);
+    List<Long> unknown = new ArrayList<>();
+    for (long seed = 1; seed <= seeds; seed++) {
       SimulatedTrial run =
           SimulatedTrial.of(walk(seed).workload(REGISTRY.workload(workload)).plan());
 
@@ -78,6 +81,9 @@ class WalkTests {
       assertThat(run.verdict().status())
           .as("seed %d: %s", seed, run.verdict().reason())
           .isIn(Verdict.Status.VALID, mayBeUnknown ? Verdict.Status.UNKNOWN : Verdict.Status.VALID);
+      if (run.verdict().status() == Verdict.Status.UNKNOWN) {
+        unknown.add(seed);
+      }
       assertThat(Availability.of(run.history()).faults())
           .as("seed %d", seed)
           .map(FaultAvailability::fault)
@@ -87,6 +93,8 @@ class WalkTests {
           .hasSizeGreaterThan(5)
           .allMatch(each -> each.installing().installed());
     }
+    // A walk sends a dequeue only to a node that is almost certain to answer.
+    assertThat(unknown).as("seeds without a verdict").hasSizeLessThanOrEqualTo(seeds / 5);
   }
 
   @Test
