@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 record InjectionDetails(String family, Map<String, Object> json) {
   /** Times are added to clocks, which count nanoseconds and overflow after 292 years. */
-  private static final int YEARS_MAX = 100;
+  private static final int YEARS_MAX = 290;
 
   /** Returns the victims; at least one. */
   List<String> nodes() {

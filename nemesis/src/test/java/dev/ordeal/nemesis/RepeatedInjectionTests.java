@@ -56,11 +56,11 @@ class RepeatedInjectionTests {
   @ParameterizedTest
   @CsvSource({
     "delay, perMillion, a number from 1 to 1000000",
-    "delay, nanos, a time of at most 100 years",
-    "delay, jitterNanos, a time of at most 100 years",
-    "clock, nanos, a time of at most 100 years",
+    "delay, nanos, a time of at most 290 years",
+    "delay, jitterNanos, a time of at most 290 years",
+    "clock, nanos, a time of at most 290 years",
     "clock, ratePerMillion, a number from -1000000 to 2147483647",
-    "disk, millis, a time of at most 100 years"
+    "disk, millis, a time of at most 290 years"
   })
   void refuses_a_number_that_would_overflow(String family, String name, String right) {
     FaultInjection strike = Faults.BUILT_IN.family(family).choose(AIM, new SplittableRandom(1));
