@@ -5,6 +5,7 @@ import dev.ordeal.simulator.thread.SimulatedThread;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -42,14 +43,14 @@ final class StepWatchdog implements AutoCloseable {
 
   private void watch() {
     int steps = 0;
-    long begun = 0;
+    // The runner may have run earlier trials.
+    long begun = workedNanos();
     int blocked = 0;
     try {
       while (true) {
         Thread.sleep(LOOK_MILLIS);
         SimulatedThread current = loop.current();
-        // Real time says nothing on a busy machine.
-        long worked = threads.getThreadCpuTime(loop.runner().getId());
+        long worked = workedNanos();
         if (current == null || loop.trace().steps() != steps) {
           steps = loop.trace().steps();
           begun = worked;
@@ -72,12 +73,19 @@ final class StepWatchdog implements AutoCloseable {
     }
   }
 
-  private static void end(SimulatedThread thread, String problem) {
+  /** Returns the runner's processor time, since real time says nothing on a busy machine. */
+  private long workedNanos() {
+    return threads.getThreadCpuTime(loop.runner().getId());
+  }
+
+  private void end(SimulatedThread thread, String problem) {
     StringBuilder message = new StringBuilder();
     message.append("ordeal: simulated thread ").append(thread).append(' ');
     message.append(problem).append(":\n");
+    // The runner itself loads a program's classes, without a virtual thread.
+    Thread stuck = Objects.requireNonNullElse(thread.virtual(), loop.runner());
     try {
-      for (StackTraceElement frame : thread.virtual().getStackTrace()) {
+      for (StackTraceElement frame : stuck.getStackTrace()) {
         message.append("    at ").append(frame).append('\n');
       }
     } catch (RuntimeException e) {
