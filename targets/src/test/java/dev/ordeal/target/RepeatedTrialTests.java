@@ -109,19 +109,21 @@ class RepeatedTrialTests {
 
   @Test
   void a_seed_gives_the_same_trial_of_zookeeper() throws Exception {
-    a_seed_gives_the_same_trial_wherever_it_runs("zookeeper", "kill,partition,pause");
+    a_seed_gives_the_same_trial_wherever_it_runs("zookeeper", "kill,partition,pause", 0);
   }
 
   @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
-    "jgroups-raft, 'kill,partition,pause'",
-    "sofa-jraft, 'kill,partition,pause'",
+    // A few seeds in a hundred meet its defects: see docs/project/found.md.
+    "jgroups-raft, 'kill,partition,pause', 10",
+    "sofa-jraft, 'kill,partition,pause', 0",
     // It keeps its data in memory, so a second kill can take its majority for good.
-    "hazelcast, 'partition@1s+2s,pause@4s+1s,kill:one@7s+1s'",
-    "paxos, 'kill,partition,pause'"
+    "hazelcast, 'partition@1s+2s,pause@4s+1s,kill:one@7s+1s', 0",
+    "paxos, 'kill,partition,pause', 0"
   })
-  void a_seed_gives_the_same_trial_wherever_it_runs(String target, String faults) throws Exception {
+  void a_seed_gives_the_same_trial_wherever_it_runs(
+      String target, String faults, int percentNotValid) throws Exception {
     List<String> seeds =
         new ArrayList<>(LongStream.rangeClosed(1, SEEDS).mapToObj(Long::toString).toList());
     List<String> options = new ArrayList<>(OTHER_OPTIONS);
@@ -133,9 +135,11 @@ class RepeatedTrialTests {
     List<String> first = run(target, faults, List.of(), seeds);
     List<String> second = new ArrayList<>(other.get());
 
-    assertThat(first).hasSameSizeAs(seeds).allMatch(line -> line.contains(": VALID,"));
     Collections.reverse(second);
-    assertThat(second).isEqualTo(first);
+    assertThat(second).hasSameSizeAs(seeds).isEqualTo(first);
+    assertThat(first)
+        .filteredOn(line -> !line.contains(": VALID,"))
+        .hasSizeLessThanOrEqualTo(seeds.size() * percentNotValid / 100);
   }
 
   private static Future<List<String>> atTheSameTime(Callable<List<String>> run) {
