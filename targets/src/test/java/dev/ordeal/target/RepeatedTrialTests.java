@@ -115,7 +115,7 @@ class RepeatedTrialTests {
   @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
-    // A few seeds in a hundred meet its defects: see docs/project/found.md.
+    // It has known defects, listed in docs/project/found.md, and a few seeds in a hundred fail.
     "jgroups-raft, 'kill,partition,pause', 10",
     "sofa-jraft, 'kill,partition,pause', 0",
     // It keeps its data in memory, so a second kill can take its majority for good.
