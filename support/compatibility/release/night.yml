@@ -50,5 +50,6 @@ searches:
     threads: 1
   - {name: messages, node: ./node.py, workload: echo}
   - {name: images, date: "2027-02-03", compose: compose.yml, services: "db1,db2"}
+  - {name: real, on: docker, compose: compose.yml, command: npm test, share: backups}
 compare: {nights: 14, at-least: 5, deviations: 5, share: 0.05, fail: true}
 regressions: {keep-nights: 5}

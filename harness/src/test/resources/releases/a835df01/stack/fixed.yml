@@ -1,0 +1,3 @@
+services:
+  web:
+    environment: {RECONNECT: "yes"}
