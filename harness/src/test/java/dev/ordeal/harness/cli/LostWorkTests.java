@@ -38,6 +38,11 @@ class LostWorkTests {
             .toArray(String[]::new));
   }
 
+  /** Lets a read of a missing item run a command, once the first items are finished. */
+  private static String afterStart(String command) {
+    return " || { [ $(wc -l </queue/done) -gt 3 ] && " + command + "; }";
+  }
+
   static Stream<Arguments> cases() {
     return Stream.of(
         Arguments.of("planted", List.of(WRITE, READ), 1, "LOST 1 of"),
@@ -46,6 +51,13 @@ class LostWorkTests {
             List.of(WRITE, LIST, "tests=api: : >/queue/a$$.job; sleep 3; grep a$$ /queue/done"),
             1,
             "LOST 1 of"),
+        Arguments.of(
+            "planted", List.of(WRITE, READ + afterStart("sleep 99")), 2, "did not end within 30s"),
+        Arguments.of(
+            "planted",
+            List.of(WRITE, READ + afterStart("timeout 1 sleep 9")),
+            2,
+            "exited with code 124"),
         Arguments.of("repeating", List.of(WRITE, LIST), 1, "TWICE 1 of"),
         Arguments.of("repeating", List.of(WRITE, LIST, "allow-doubles=true"), 0, "nothing found"),
         Arguments.of("correct", List.of(WRITE, LIST + " /queue/done"), 0, "nothing found"),

@@ -34,6 +34,7 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
 
   /** Returns how long a stack that works is watched. */
   public Duration watchLength() {
-    return Duration.ofNanos(Math.max(Watch.LENGTH, runNanos) + runNanos);
+    return Duration.ofNanos(
+        Math.max(Watch.LENGTH, Watch.usualRuns(runNanos) * runNanos) + runNanos);
   }
 }

@@ -32,6 +32,9 @@ public final class ItemLedger {
 
   private final NavigableMap<Integer, Integer> found = new TreeMap<>();
 
+  /** The items of which the last look-up has shown nothing, each with its error. */
+  private final NavigableMap<Integer, String> unanswered = new TreeMap<>();
+
   /** Notes an item before its outcome is known. Unless it is accepted, it may be missing. */
   public void written(int id) {
     found.put(id, 0);
@@ -55,6 +58,16 @@ public final class ItemLedger {
         .forEach((id, times) -> found.merge(id, times, Math::max));
   }
 
+  /** Notes whether a look-up of these items has failed, which does not show that they are lost. */
+  public void lookedUp(List<Integer> ids, Optional<String> error) {
+    ids.forEach(id -> unanswered.compute(id, (any, earlier) -> error.orElse(null)));
+  }
+
+  /** Returns the error of a look-up that has left the fate of a missing item open. */
+  public Optional<String> lookUpError() {
+    return missing().stream().filter(unanswered::containsKey).map(unanswered::get).findFirst();
+  }
+
   public List<Integer> missing() {
     return accepted.keySet().stream().filter(id -> found.get(id) == 0).toList();
   }
@@ -72,7 +85,7 @@ public final class ItemLedger {
    * @param waitedNanos how long the missing items were awaited
    */
   public RecoveryResult judge(RecoveryResult passed, OptionalInt usualMentions, long waitedNanos) {
-    List<Integer> lost = missing();
+    List<Integer> lost = missing().stream().filter(id -> !unanswered.containsKey(id)).toList();
     List<Integer> doubled =
         found.keySet().stream()
             .filter(

@@ -1,13 +1,18 @@
 package dev.ordeal.harness.recovery;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.report.search.Diagnosis;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Whether ordinary tests passed again after the faults of a trial. It is the last operation of the
@@ -42,14 +47,26 @@ public record RecoveryResult(
    * @param output all of the run of the tests that the words quote
    * @param jobs the services that ended with exit code 0 before any fault
    * @param caveats how the result may differ on Docker
+   * @param marks the words that follow the time in its cell, such as {@code late}
    */
   public record Details(
       String stops,
       List<Diagnosis> diagnoses,
       String output,
       List<String> jobs,
-      List<String> caveats) {
-    static final Details NONE = new Details("", List.of(), "", List.of(), List.of());
+      List<String> caveats,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> marks) {
+    static final Details NONE = new Details("", List.of(), "", List.of(), List.of(), List.of());
+
+    Details marked(List<String> words) {
+      return new Details(stops, diagnoses, output, jobs, caveats, words);
+    }
+
+    /** Returns the few words that its cell has beside the result. */
+    String brief() {
+      return Stream.concat(marks.stream(), Stream.of(stops).filter(words -> !words.isEmpty()))
+          .collect(Collectors.joining(", "));
+    }
   }
 
   /** Histories of earlier releases have no details. */
@@ -95,6 +112,15 @@ public record RecoveryResult(
   /** Tells the error of the failure from those that the restarts after it have caused. */
   public boolean quotes(String error) {
     return words.contains(error);
+  }
+
+  /**
+   * Returns whether this repeat has passed, and leaves unexplained what a shared stack has shown.
+   * That stack is not waited for as long, so a late recovery explains a doubt, but never a loss.
+   */
+  public boolean contradicts(RecoveryResult suspicion, Duration limit) {
+    return outcome.isPass()
+        && (suspicion.outcome.isFailure() || millis < limit.plus(Baseline.SLACK).toMillis());
   }
 
   /** Returns it with a verdict on the items or requests of its trial. */

@@ -89,8 +89,9 @@ public final class RecoveryRule implements Rule {
         case WAITING -> recovered();
         case RESTARTING_IN_TURN ->
             enter(Phase.WAITING_AGAIN, baseline.longestWait(), new RepeatFaults());
+        // The stack may have healed by itself during the restart, unless that service was down.
         case WAITING_AGAIN ->
-            restarted.size() == 1
+            first.last().down().equals(restarted)
                 ? stuck()
                 : unnamed("The same fault did not break the stack again.");
         case RESTARTING_ALONE -> stuck();
@@ -139,17 +140,22 @@ public final class RecoveryRule implements Rule {
 
   private Next recovered() {
     long nanos = first.recoveredAtNanos() - faults.endedNanos();
+    boolean isLate = nanos > limit.toNanos();
+    boolean hasRelapsed = first.relapses() > 0;
     String words =
         "The tests passed again within %s s%s.%s%s"
             .formatted(
                 nanos / Watch.SECOND + 1,
-                nanos > limit.toNanos()
-                    ? ", without help but later than the limit of " + Durations.text(limit)
-                    : "",
-                first.relapses() > 0 ? " Until then they passed only now and then." : "",
+                isLate ? ", without help but later than the limit of " + Durations.text(limit) : "",
+                hasRelapsed ? " Until then they passed only now and then." : "",
                 crashes());
     return done(
-        crashes().isEmpty() ? Outcome.RECOVERED : Outcome.RECOVERED_AFTER_CRASH, nanos, words, "");
+        crashes().isEmpty() ? Outcome.RECOVERED : Outcome.RECOVERED_AFTER_CRASH,
+        nanos,
+        words,
+        "",
+        RecoveryResult.Details.NONE.marked(
+            isLate ? List.of("late") : hasRelapsed ? List.of("unsteady") : List.of()));
   }
 
   /** Returns the service whose restart has repaired the stack, once the rule has decided. */
@@ -274,10 +280,16 @@ public final class RecoveryRule implements Rule {
   }
 
   private Next failed(Outcome outcome, String words, String cause) {
-    return done(outcome, first.last().beganNanos() - faults.endedNanos(), words, cause);
+    return done(
+        outcome,
+        first.last().beganNanos() - faults.endedNanos(),
+        words,
+        cause,
+        RecoveryResult.Details.NONE);
   }
 
-  private Next done(Outcome outcome, long nanos, String words, String cause) {
+  private Next done(
+      Outcome outcome, long nanos, String words, String cause, RecoveryResult.Details details) {
     return new Done(
         new RecoveryResult(
             outcome,
@@ -289,6 +301,6 @@ public final class RecoveryRule implements Rule {
             (first.firstOfStreak().endedNanos() - faults.beganNanos()) / 1_000_000,
             0,
             0,
-            RecoveryResult.Details.NONE));
+            details));
   }
 }

@@ -11,6 +11,7 @@ public final class RecoveryTally {
   private final RecoveryTrials trials;
   private List<RecoveryCell> cells;
   private Optional<String> unfit = Optional.empty();
+  private Optional<String> failedStart = Optional.empty();
 
   public RecoveryTally(RecoveryTrials trials) {
     this.trials = trials;
@@ -71,9 +72,18 @@ public final class RecoveryTally {
             result.words(),
             result.wrongItems(),
             result.items(),
-            result.details().stops(),
+            result.details().brief(),
             result.details().diagnoses(),
             result.details().caveats()));
+  }
+
+  /** Counts a stack that has not come as far as its first fault, and so says nothing of a cell. */
+  public synchronized void addFailedStart(String why) {
+    failedStart = failedStart.or(() -> Optional.of(why));
+  }
+
+  public synchronized Optional<String> failedStart() {
+    return failedStart;
   }
 
   /** Counts a trial of clients or test commands that their checker has passed. */
@@ -123,6 +133,6 @@ public final class RecoveryTally {
 
   /** Says why the tests can judge no fault, so that further trials are in vain. */
   public synchronized Optional<String> unfit() {
-    return unfit;
+    return unfit.or(() -> failedStart);
   }
 }

@@ -13,6 +13,9 @@ final class Watch {
   /** A stack that fails a third of its runs passes ten in a row in under 2 % of its tries. */
   private static final int QUICK_RUNS = 10;
 
+  /** With the first pass, these meet a stack that fails every fourth run, however long each is. */
+  private static final int SLOW_RUNS = 3;
+
   /** A stack whose errors return gets many tries, so each must be longer. */
   private static final double STRICTER = 2.5;
 
@@ -40,7 +43,7 @@ final class Watch {
 
   /** Returns how many runs must follow the first pass. */
   static int usualRuns(long runNanos) {
-    return (int) Math.max(1, Math.min(QUICK_RUNS, LENGTH / Math.max(1, runNanos)));
+    return (int) Math.max(SLOW_RUNS, Math.min(QUICK_RUNS, LENGTH / Math.max(1, runNanos)));
   }
 
   /** Returns the pause after a failed run, when runs have failed for this long. */

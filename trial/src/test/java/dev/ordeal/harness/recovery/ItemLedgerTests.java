@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -43,5 +44,23 @@ class ItemLedgerTests {
       assertThat(result.wrongItems()).isEqualTo(lost > 0 ? lost : doubled);
       assertThat(ledger.judge(PASSED, OptionalInt.empty(), 0).wrongItems()).isEqualTo(lost);
     }
+  }
+
+  @Test
+  void a_look_up_that_fails_shows_no_loss_and_hides_none() {
+    int id = ItemLedger.FIRST_ID;
+    ItemLedger ledger = new ItemLedger();
+    for (int each : List.of(id, id + 1)) {
+      ledger.written(each);
+      ledger.accepted(each, 0);
+    }
+
+    ledger.lookedUp(List.of(id, id + 1), Optional.of("timed out"));
+    assertThat(ledger.judge(PASSED, OptionalInt.of(1), 0).wrongItems()).isZero();
+    assertThat(ledger.lookUpError()).contains("timed out");
+
+    ledger.lookedUp(List.of(id + 1), Optional.empty());
+    assertThat(ledger.judge(PASSED, OptionalInt.of(1), 0).words())
+        .contains("1 of 2 accepted items", "such as " + (id + 1));
   }
 }

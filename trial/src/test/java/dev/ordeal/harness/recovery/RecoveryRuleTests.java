@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds the rules against made-up stacks with quick tests. */
+/** Holds the rules against made-up stacks. */
 class RecoveryRuleTests {
   private static final long SECOND = Watch.SECOND;
   private static final long RUN = SECOND / 10;
@@ -38,6 +38,7 @@ class RecoveryRuleTests {
     private Function<MadeUp, List<Observation.Exit>> exits = stack -> List.of();
     private Function<MadeUp, String> output = stack -> "error";
     private long start = 1;
+    private long run = RUN;
     private long now;
     private long faultAt;
     private int runs;
@@ -55,7 +56,7 @@ class RecoveryRuleTests {
     }
 
     Baseline baseline() {
-      return new Baseline(RUN, Map.of("web", start * SECOND));
+      return new Baseline(run, Map.of("web", start * SECOND));
     }
 
     RecoveryResult judge() {
@@ -79,15 +80,15 @@ class RecoveryRuleTests {
             rule.after(
                 new Observation(
                     now,
-                    now + RUN,
+                    now + run,
                     passes.test(this) ? Optional.empty() : Optional.of("failed"),
                     output.apply(this),
                     exits.apply(this)));
-        now += RUN;
+        now += run;
         if (next instanceof Rule.Done done) {
           return done.result();
-        } else if (next instanceof Rule.RunAt run) {
-          now = Math.max(now, run.nanos());
+        } else if (next instanceof Rule.RunAt later) {
+          now = Math.max(now, later.nanos());
         } else if (next instanceof Rule.Restart restart) {
           restartedAt.put(restart.service(), now);
         } else {
@@ -125,7 +126,8 @@ class RecoveryRuleTests {
       assertThat(result.outcome()).isEqualTo(Outcome.RECOVERED);
       assertThat(result.millis() / 1_000).isBetween(seconds, seconds + 10);
       assertThat(result.words().contains("later than the limit"))
-          .isEqualTo(result.millis() > LIMIT.toMillis());
+          .isEqualTo(result.millis() > LIMIT.toMillis())
+          .isEqualTo(result.details().brief().equals("late"));
     }
   }
 
@@ -222,5 +224,57 @@ class RecoveryRuleTests {
 
     assertThat(stumbling.judge().outcome()).isEqualTo(Outcome.UNCLEAR);
     assertThat(new MadeUp(stack -> false).judge().outcome()).isEqualTo(Outcome.BROKEN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 8, 11, 17, 45, 600})
+  void a_failure_in_every_fourth_run_is_caught_however_slow_the_tests_are(int seconds) {
+    for (int phase : new int[] {0, 1, 2, 3}) {
+      MadeUp failing = new MadeUp(stack -> stack.runs % 4 != phase);
+      failing.run = seconds * SECOND;
+
+      assertThat(failing.judge().outcome()).isEqualTo(Outcome.BROKEN);
+    }
+  }
+
+  @Test
+  void a_cell_shows_that_the_tests_failed_again_after_a_pass() {
+    assertThat(new MadeUp(stack -> stack.runs != 3).judge().details().brief())
+        .isEqualTo("unsteady");
+  }
+
+  @Test
+  void a_stack_that_heals_during_the_first_restart_has_no_stuck_service() {
+    for (long seconds = 360; seconds < 700; seconds++) {
+      long healed = seconds * SECOND;
+
+      RecoveryResult result = new MadeUp(stack -> stack.now >= healed).judge();
+
+      assertThat(result.words()).doesNotContain("was restarted");
+      assertThat(result.cause()).doesNotContain("a restart of");
+    }
+  }
+
+  @Test
+  void a_service_that_was_down_is_named_although_it_survives_the_second_fault() {
+    MadeUp once = new MadeUp(stack -> true);
+    once.exits =
+        stack ->
+            stack.faultAt == 0 && !stack.restartedAt.containsKey("worker")
+                ? List.of(new Observation.Exit("worker", "exit code 1", true, true))
+                : List.of();
+
+    assertThat(once.judge().cause()).isEqualTo("no recovery without a restart of worker");
+  }
+
+  @Test
+  void a_late_recovery_on_a_fresh_stack_explains_a_doubt_but_no_loss() {
+    RecoveryResult late = new MadeUp(stack -> stack.seconds() >= 300).judge();
+    RecoveryResult quick = new MadeUp(stack -> true).judge();
+
+    assertThat(late.contradicts(RecoveryResult.of(Outcome.UNCLEAR, ""), LIMIT)).isFalse();
+    assertThat(quick.contradicts(RecoveryResult.of(Outcome.UNCLEAR, ""), LIMIT)).isTrue();
+    assertThat(List.of(Outcome.LOST, Outcome.DOUBLED, Outcome.DOWNTIME))
+        .allMatch(seen -> late.contradicts(RecoveryResult.of(seen, ""), LIMIT));
   }
 }

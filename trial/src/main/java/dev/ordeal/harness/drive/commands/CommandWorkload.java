@@ -33,7 +33,7 @@ public record CommandWorkload(Settings settings) implements Unlisted {
           "recovery-limit",
           ValueType.duration(),
           Duration.ofMinutes(3),
-          "How soon after the last fault ordinary tests must pass again");
+          "After how long a recovery is called late; it fails after more than twice as long");
 
   static final Setting<Boolean> DOUBLES =
       new Setting<>(

@@ -8,7 +8,6 @@ import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -52,9 +51,6 @@ final class ItemClients {
   /** What follows once all clients have stopped; empty while they are to go on. */
   private Optional<Runnable> afterWrites = Optional.empty();
 
-  /** Why the last look-up showed nothing, other than that items are missing. */
-  private Optional<String> lookUpError = Optional.empty();
-
   ItemClients(
       RunningTrial trial,
       CommandHistory history,
@@ -94,7 +90,7 @@ final class ItemClients {
     int id = newId();
     ledger.written(id);
     look(
-        List.of(id).iterator(),
+        List.of(id),
         () -> {
           if (ledger.mentions() > 0) {
             then.accept(
@@ -120,10 +116,12 @@ final class ItemClients {
           itemNanos = Math.max(0, lastMissedNanos - from);
           usualMentions = ledger.mentions();
           String advice =
-              lookUpError.orElse(
-                  "write must hand in $ID, in single quotes for your shell, and "
-                      + lookUpName()
-                      + " must show it");
+              ledger
+                  .lookUpError()
+                  .orElse(
+                      "write must hand in $ID, in single quotes for your shell, and "
+                          + lookUpName()
+                          + " must show it");
           then.accept(
               usualMentions > 0
                   ? Optional.empty()
@@ -198,25 +196,32 @@ final class ItemClients {
   }
 
   private RecoveryResult judged(RecoveryResult passed, long waitedNanos) {
-    if (lookUpError.isPresent() && !ledger.missing().isEmpty()) {
-      return passed.withItems(
-          Outcome.UNCLEAR,
-          "The command %s cannot show what became of the items: %s."
-              .formatted(lookUpName(), lookUpError.get()),
-          0,
-          0);
-    }
-    return ledger.judge(
-        passed,
-        settings.get(CommandWorkload.DOUBLES) ? OptionalInt.empty() : OptionalInt.of(usualMentions),
-        waitedNanos);
+    RecoveryResult result =
+        ledger.judge(
+            passed,
+            settings.get(CommandWorkload.DOUBLES)
+                ? OptionalInt.empty()
+                : OptionalInt.of(usualMentions),
+            waitedNanos);
+    return ledger
+        .lookUpError()
+        .filter(error -> result.outcome().isPass())
+        .map(
+            error ->
+                passed.withItems(
+                    Outcome.UNCLEAR,
+                    "The command %s cannot show what became of the items: %s."
+                        .formatted(lookUpName(), error),
+                    0,
+                    0))
+        .orElse(result);
   }
 
   /** A slow worker has lost nothing, so the limit counts from the last item that has turned up. */
   private void awaitItems(long progressNanos, Runnable then) {
     List<Integer> missing = ledger.missing();
     look(
-        missing.iterator(),
+        missing,
         () -> {
           long since = ledger.missing().size() < missing.size() ? now() : progressNanos;
           long left = since + settings.get(CommandWorkload.RECOVERY_LIMIT).toNanos() - now();
@@ -233,24 +238,25 @@ final class ItemClients {
         });
   }
 
-  private void look(Iterator<Integer> ids, Runnable then) {
+  private void look(List<Integer> ids, Runnable then) {
     if (isList) {
       lookUp.run(
           OptionalInt.empty(),
           COMMAND_LIMIT,
           ended -> {
-            lookUpError = ended.error();
-            ledger.listed(lookUpError.isEmpty() ? ended.output() : "");
+            ledger.lookedUp(ids, ended.error());
+            ledger.listed(ended.problem().isEmpty() ? ended.output() : "");
             then.run();
           });
-    } else if (ids.hasNext()) {
-      int id = ids.next();
+    } else if (!ids.isEmpty()) {
+      int id = ids.get(0);
       lookUp.run(
           OptionalInt.of(id),
           COMMAND_LIMIT,
           ended -> {
+            ledger.lookedUp(List.of(id), ended.error().filter(any -> ended.wasCutOff()));
             ledger.listed(ended.problem().isEmpty() ? Integer.toString(id) : "");
-            look(ids, then);
+            look(ids.subList(1, ids.size()), then);
           });
     } else {
       then.run();

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -23,8 +24,17 @@ record PlacedCheck(
     Optional<Containers.Container> container,
     TestSuite.Check check) {
 
-  /** How it ended. The output may hold secrets. */
-  record Ended(String output, Optional<String> problem) {
+  /**
+   * The exit codes of curl and of {@code timeout} when their time is up, and of a killed command.
+   */
+  private static final Set<Integer> CUT_OFF = Set.of(28, 124, 137, 143);
+
+  /**
+   * How it ended. The output may hold secrets.
+   *
+   * @param wasCutOff whether it timed out or was killed, and so has given no answer
+   */
+  record Ended(String output, Optional<String> problem, boolean wasCutOff) {
     String shown() {
       return Secrets.masked(output).strip();
     }
@@ -62,7 +72,7 @@ record PlacedCheck(
                       + open.ports().stream()
                           .map(String::valueOf)
                           .collect(Collectors.joining(" or ")));
-      trial.scheduler().execute(() -> then.accept(new Ended("", problem)));
+      trial.scheduler().execute(() -> then.accept(new Ended("", problem, /* wasCutOff= */ false)));
       return;
     }
     List<String> words =
@@ -90,11 +100,13 @@ record PlacedCheck(
             scheduler.now() + limit.toNanos(),
             () -> {
               isKilled.set(true);
+              String output = execution.outputSoFar();
               execution.kill();
               then.accept(
                   new Ended(
-                      execution.outputSoFar(),
-                      Optional.of(subject + "did not end within " + Durations.text(limit))));
+                      output,
+                      Optional.of(subject + "did not end within " + Durations.text(limit)),
+                      /* wasCutOff= */ true));
             });
     execution
         .exit()
@@ -110,7 +122,11 @@ record PlacedCheck(
                         throw new IllegalStateException(
                             "the tests could not be run: " + failure.getMessage(), failure);
                       }
-                      then.accept(new Ended(exit.output(), problem(exit).map(subject::concat)));
+                      then.accept(
+                          new Ended(
+                              exit.output(),
+                              problem(exit).map(subject::concat),
+                              exit.code().stream().allMatch(CUT_OFF::contains)));
                     }));
   }
 

@@ -134,7 +134,8 @@ final class RecoveryEvidence {
                 : List.of(),
             result.outcome().isPass() ? "" : failedOutput,
             List.copyOf(jobs),
-            caveats);
+            caveats,
+            result.outcome().isPass() ? plain.details().marks() : List.of());
     stops.clear();
     discarded.clear();
     if (rule.isPresent()) {
