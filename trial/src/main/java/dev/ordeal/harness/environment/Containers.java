@@ -87,6 +87,25 @@ public interface Containers {
   void killForGood(String service);
 
   /**
+   * Gives services that were killed for good containers in which no program runs, but which tests
+   * on the host can enter.
+   */
+  default void leaveIdle(List<String> services) {
+    throw new UnsupportedOperationException("tests on the host need Docker");
+  }
+
+  /**
+   * Says so if commands on the host have tried to start or stop the stack, or have removed a part
+   * of it.
+   *
+   * @param isStarting whether the tests are in their first runs; a container that vanishes later is
+   *     hardly their doing
+   */
+  default Optional<String> interference(boolean isStarting) {
+    return Optional.empty();
+  }
+
+  /**
    * Replaces the container of a stopped node as Compose does, with the image of {@code upgrade-to}
    * if that is for it.
    *

@@ -6,13 +6,11 @@ import dev.ordeal.harness.TrialException;
 public final class EnvironmentException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private boolean refusal;
+  private TrialException.Kind kind = TrialException.Kind.FAILED;
 
   /** Returns an exception for what no machine could do, so that the user must choose otherwise. */
   public static EnvironmentException refusal(String message, Throwable cause) {
-    EnvironmentException refused = new EnvironmentException(message, cause);
-    refused.refusal = true;
-    return refused;
+    return new EnvironmentException(message, cause).as(TrialException.Kind.REFUSED);
   }
 
   /** The same without a cause. */
@@ -20,10 +18,19 @@ public final class EnvironmentException extends Exception {
     return refusal(message, null);
   }
 
-  /** Returns this as the end of a trial: refused, or failed. */
+  /** Returns an exception for a system that does not start, although the environment works. */
+  public static EnvironmentException neverReady(String message) {
+    return new EnvironmentException(message).as(TrialException.Kind.NEVER_READY);
+  }
+
+  private EnvironmentException as(TrialException.Kind chosen) {
+    kind = chosen;
+    return this;
+  }
+
+  /** Returns this as the end of a trial. */
   public TrialException ofTrial() {
-    return new TrialException(
-        refusal ? TrialException.Kind.REFUSED : TrialException.Kind.FAILED, getMessage(), this);
+    return new TrialException(kind, getMessage(), this);
   }
 
   /** Creates an exception with the line that users read. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.target;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.simulator.Architecture;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -43,5 +44,12 @@ public final class IdleProgram {
     // The whole file is loaded, readable and executable.
     file.putInt(1).putInt(5).putLong(0).putLong(ADDRESS).putLong(ADDRESS);
     return file.putLong(size).putLong(size).putLong(0x10000).put(code).array();
+  }
+
+  /** Changes the keys of a Compose service so that its container only waits for commands. */
+  public static void replaceCommandOf(ObjectNode service) {
+    service.remove("command");
+    service.putArray("entrypoint").add(PATH);
+    service.putObject("healthcheck").put("disable", true);
   }
 }

@@ -1,7 +1,12 @@
 package dev.ordeal.harness.target;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.report.secret.Secrets;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -48,7 +53,30 @@ public record TestSuite(
   /**
    * A command on this machine that must exit with 0. It has no words until the user has named them.
    */
-  public record OnHost(List<String> words) implements Check {}
+  public record OnHost(List<String> words) implements Check {
+    private Optional<String> missingProgram() {
+      String program = words.get(0);
+      // The command goes to env, which takes variables and options first. Ordeal supplies Compose.
+      if (program.matches("-.*|\\w+=.*|docker|docker-compose") || isInstalled(program)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          "the tests cannot run, since '%s' is %s: %s"
+              .formatted(
+                  Secrets.masked(program),
+                  program.contains("/") ? "not an executable file" : "not on the PATH",
+                  program.contains(" ")
+                      ? "after --, give the program and its arguments as separate words, or use sh -c"
+                      : "after --, give a command that works in this folder"));
+    }
+
+    private static boolean isInstalled(String program) {
+      String folders = program.contains("/") ? "" : Objects.toString(System.getenv("PATH"), "");
+      return Stream.of(folders.split(File.pathSeparator, -1))
+          .map(folder -> Path.of(folder).resolve(program))
+          .anyMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file));
+    }
+  }
 
   /** A command that must exit with 0. */
   public record Command(String service, List<String> words) implements InService {}
@@ -107,12 +135,24 @@ public record TestSuite(
                 "its set-up ran on the host, and a scenario runs nothing there by itself: add --set setup=COMMAND");
   }
 
+  /** Returns whether tests on the host judge the stack, and not only its items. */
+  public boolean runsOnHost() {
+    return !onlyWrites() && checks.stream().anyMatch(OnHost.class::isInstance);
+  }
+
+  /** Says so if the tests' program is not on this machine, and no set-up may still install it. */
+  public Optional<String> missingProgram() {
+    return checks.stream()
+        .filter(any -> setup.isEmpty())
+        .flatMap(
+            check -> check instanceof OnHost host ? host.missingProgram().stream() : Stream.empty())
+        .findFirst();
+  }
+
   /** Changes the keys of a service so that the tests' own container only waits for commands. */
   public void makeIdle(String name, ObjectNode service) {
     if (ownService.equals(Optional.of(name))) {
-      service.remove("command");
-      service.putArray("entrypoint").add(IdleProgram.PATH);
-      service.putObject("healthcheck").put("disable", true);
+      IdleProgram.replaceCommandOf(service);
     }
   }
 }

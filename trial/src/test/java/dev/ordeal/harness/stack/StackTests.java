@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,13 +31,21 @@ class StackTests {
       delimiter = '|',
       textBlock =
           """
-  80                                | 127.0.0.1::80/tcp
-  "0.0.0.0:81:80"                   | 127.0.0.1:81:80/tcp
-  "[::]:91-92:81-82/udp"            | 127.0.0.1:91-92:81-82/udp
-  {"target": 80, "published": "81"} | 127.0.0.1:81:80/tcp
+  80                                | 127.0.0.1::80/tcp | false
+  "91-99:80"                        | 127.0.0.1:91-99:80/tcp | false
+  "0.0.0.0:81:80"                   | 127.0.0.1:81:80/tcp | true
+  "[::]:91-92:81-82/udp"            | 127.0.0.1:91-92:81-82/udp | true
+  {"target": 80, "published": "81"} | 127.0.0.1:81:80/tcp | true
   """)
-  void each_form_of_a_port_is_published_on_loopback_only(String entry, String expected)
-      throws IOException {
-    assertThat(PortMapping.of(Json.JSON.readTree(entry)).onLoopback()).isEqualTo(expected);
+  void each_form_of_a_port_is_published_on_loopback_only(
+      String entry, String expected, boolean isFixed) throws IOException {
+    PortMapping port = PortMapping.of(Json.JSON.readTree(entry));
+
+    assertThat(port.onLoopback(/* hasIpv6= */ false)).containsExactly(expected);
+    assertThat(port.onLoopback(/* hasIpv6= */ true))
+        .isEqualTo(
+            isFixed
+                ? List.of(expected, expected.replace("127.0.0.1", "[::1]"))
+                : List.of(expected));
   }
 }

@@ -251,7 +251,7 @@ final class RecoveryCheck implements OwnTests {
 
   /**
    * Any command fails in a stopped container, so the service that runs the tests stays up if there
-   * are others.
+   * are others. Tests on the host may enter any container, so they find idle ones.
    */
   private void runWhileDown() {
     Containers containers = (Containers) trial.deployment();
@@ -265,6 +265,9 @@ final class RecoveryCheck implements OwnTests {
     List<String> stopped =
         others.isEmpty() || suite.isOfHealth() || suite.onlyWrites() ? running : others;
     stopped.forEach(containers::killForGood);
+    if (suite.runsOnHost()) {
+      containers.leaveIdle(stopped);
+    }
     trial
         .scheduler()
         .execute(() -> tests.run(runLimit(), run -> end(ControlRule.whileDown(run, stopped))));
@@ -332,6 +335,12 @@ final class RecoveryCheck implements OwnTests {
     tests.run(
         runLimit(),
         run -> {
+          Optional<String> interference =
+              ((Containers) trial.deployment()).interference(baseline.isEmpty());
+          if (interference.isPresent()) {
+            endUnfit(interference.get());
+            return;
+          }
           lastRunNanos = run.endedNanos() - run.beganNanos();
           Observation seen = run.with(exits.look());
           listener.observed(seen);

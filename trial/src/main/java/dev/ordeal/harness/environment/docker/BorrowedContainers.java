@@ -106,15 +106,15 @@ final class BorrowedContainers {
   }
 
   /** Starts a container, and returns the observed effect on its network, if there is one. */
-  synchronized Optional<Effect> start(Loan loan) {
+  synchronized Optional<Effect> start(Loan loan, Optional<Runnable> byCompose) {
     if (isClosed) {
       throw new IllegalStateException("the cluster is closed");
     }
     Optional<Effect> seen = Optional.empty();
     if (links.isPresent()) {
-      seen = links.get().start(loan);
+      seen = links.get().start(loan, byCompose);
     } else {
-      loan.start(helpers);
+      loan.start(helpers, byCompose);
     }
     return hasMoved(loan) ? moved.map(why -> new Effect(Status.PARTLY, why)) : seen;
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -23,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -126,13 +128,20 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   @Override
   public List<String> caveats(boolean isLong) {
-    return containers.stream().anyMatch(CommandContainer::hasOnlyInternalNetworks)
-            && Runtime.Version.parse(borrowed.engine().client().versionCmd().exec().getApiVersion())
-                    .compareTo(API_OF_DOCKER_25)
-                < 0
-        ? List.of(
-            "Before Docker 25, a DNS query from an internal network can hang unless a running container has that name. Newer engines and the simulator can have other results.")
-        : List.of();
+    List<String> caveats = new ArrayList<>(commands.orElseThrow().complaints());
+    if (containers.stream().anyMatch(CommandContainer::hasOnlyInternalNetworks)
+        && Runtime.Version.parse(borrowed.engine().client().versionCmd().exec().getApiVersion())
+                .compareTo(API_OF_DOCKER_25)
+            < 0) {
+      caveats.add(
+          "Before Docker 25, a DNS query from an internal network can hang unless a running container has that name. Newer engines and the simulator can have other results.");
+    }
+    return caveats;
+  }
+
+  @Override
+  public List<String> caveatsOfFailure() {
+    return commands.orElseThrow().complaints();
   }
 
   @Override
@@ -151,16 +160,42 @@ final class BorrowedDeployment implements Deployment, Containers {
   }
 
   @Override
+  public void leaveIdle(List<String> services) {
+    containers.stream()
+        .filter(each -> services.contains(each.service()))
+        .forEach(each -> replacedLogs.put(each.id(), timedLog(each.id())));
+    commands.orElseThrow().leaveIdle(services);
+  }
+
+  @Override
+  public Optional<String> interference(boolean isStarting) {
+    Optional<HostCommands> host = commands.flatMap(CommandContainers::host);
+    return host.flatMap(HostCommands::refusal)
+        .or(
+            () ->
+                containers.stream()
+                    .filter(each -> host.isPresent() && isStarting && each.present().isEmpty())
+                    .findFirst()
+                    .map(each -> HostCommands.removal(each.service())));
+  }
+
+  @Override
   public CompletionStage<List<String>> recreate(String node) {
     String container = processes.get(node).container();
     replacedLogs.put(container, timedLog(container));
     return commands.orElseThrow().replace(container);
   }
 
+  private Optional<String> idOf(String container) {
+    return CommandContainer.named(borrowed.engine().client(), container)
+        .map(InspectContainerResponse::getId);
+  }
+
   private String timedLog(String container) {
     String earlier = replacedLogs.getOrDefault(container, "");
     try {
-      return earlier + new NodeLogs(borrowed.engine().client()).timedTail(container);
+      return earlier
+          + idOf(container).map(new NodeLogs(borrowed.engine().client())::timedTail).orElse("");
     } catch (RuntimeException e) {
       borrowed.note("the log of a container cannot be read: " + EngineError.of(e));
       return earlier;
@@ -281,9 +316,7 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   @Override
   public Optional<String> failure() {
-    return borrowed
-        .moved()
-        .or(() -> commands.flatMap(CommandContainers::host).flatMap(HostCommands::failure));
+    return borrowed.moved().or(() -> commands.flatMap(CommandContainers::failure));
   }
 
   @Override
@@ -293,14 +326,22 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   @Override
   public void collectLogs(Path directory) throws IOException {
+    try {
+      borrowed.engine().requireAnswer(DockerEngine.PATIENCE);
+    } catch (EnvironmentException e) {
+      throw new IOException("cannot read their output: " + e.getMessage(), e);
+    }
     for (NodeContainer process : processes.values()) {
       if (replacedLogs.containsKey(process.container())) {
         Files.writeString(
             Files.createDirectories(directory.resolve(process.node())).resolve(NODE_LOG),
             replacedLogs.get(process.container()));
       }
-      new NodeLogs(borrowed.engine().client(), logsSince)
-          .copy(process.container(), List.of(), directory.resolve(process.node()));
+      // Only a name can lead to another container, and only a trial's own project uses names.
+      if (commands.isEmpty() || idOf(process.container()).isPresent()) {
+        new NodeLogs(borrowed.engine().client(), logsSince)
+            .copy(process.container(), List.of(), directory.resolve(process.node()));
+      }
     }
   }
 

@@ -163,9 +163,9 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
   }
 
   /** Starts a container; if its links have faults, returns what probes show of them. */
-  synchronized Optional<Effect> start(Loan loan) {
+  synchronized Optional<Effect> start(Loan loan, Optional<Runnable> byCompose) {
     follow();
-    loan.start(helpers);
+    loan.start(helpers, byCompose);
     follow();
     List<Evidence> seen = new ArrayList<>();
     if (!rules.grudge().deaf().isEmpty()) {

@@ -133,7 +133,7 @@ record Borrower(
           now = container.getCurrentContainerInfo()) {
         String service = now.getConfig().getLabels().get(ComposeProject.SERVICE);
         if (Instant.now().isAfter(deadline)) {
-          throw new EnvironmentException("service " + service + " keeps restarting");
+          throw EnvironmentException.neverReady("service " + service + " keeps restarting");
         }
         progress.at("waiting for a service to keep running", service);
         ProbeSender.await(CONNECT_MILLIS);
@@ -312,7 +312,8 @@ record Borrower(
               loan.container(),
               ports.of(loan.node()).stream().mapToInt(port -> port).findFirst(),
               limit -> NodeQuery.unready(limit, () -> target.ready(view)).join().isEmpty(),
-              () -> borrowed.start(loan),
+              () ->
+                  borrowed.start(loan, commands.flatMap(each -> each.firstStart(loan.container()))),
               () -> false,
               loan.stopSignal());
       process.setStopGrace(loan.stopGrace());

@@ -89,7 +89,10 @@ record CommandContainer(
 
   Containers.Status status(List<String> crashes) {
     InspectContainerResponse.ContainerState state =
-        client.inspectContainerCmd(id).exec().getState();
+        present()
+            .orElseThrow(
+                () -> new IllegalStateException("the container of " + service + " is gone"))
+            .getState();
     Containers.Life life =
         Boolean.TRUE.equals(state.getRestarting())
             ? Containers.Life.RESTARTING
@@ -110,11 +113,16 @@ record CommandContainer(
         service, life, Math.max(0, upNanos), state.getExitCodeLong().intValue(), known);
   }
 
-  /**
-   * Returns nothing while it is being replaced. The engine would then take a name such as "db" for
-   * the beginning of another container's id.
-   */
+  /** Returns nothing while it is being replaced, or if that has failed. */
   Optional<InspectContainerResponse> present() {
+    return named(client, id);
+  }
+
+  /**
+   * Returns the container with just this name or id. If there is none, the engine takes a name such
+   * as "db" for the beginning of another container's id.
+   */
+  static Optional<InspectContainerResponse> named(DockerClient client, String id) {
     try {
       return Optional.of(client.inspectContainerCmd(id).exec())
           .filter(found -> id.equals(CommandContainers.nameOf(found)) || id.equals(found.getId()));
@@ -175,7 +183,7 @@ record CommandContainer(
 
   void stop() {
     try {
-      client.stopContainerCmd(id).withTimeout(0).exec();
+      present().ifPresent(found -> client.stopContainerCmd(found.getId()).withTimeout(0).exec());
     } catch (NotModifiedException stoppedAlready) {
       // As a job is.
     }

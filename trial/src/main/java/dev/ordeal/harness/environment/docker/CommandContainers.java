@@ -7,13 +7,14 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.local.HostProcess;
 import dev.ordeal.harness.installed.UserCache;
 import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.PortMapping;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.IdleProgram;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.simulator.Architecture;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -35,8 +36,9 @@ final class CommandContainers implements AutoCloseable {
   private final Object replacing = new Object();
   private final Optional<TestSuite> suite;
   private final Map<String, String> nextImages;
-  private Optional<ContainerReplacer> replacer = Optional.empty();
+  private volatile Optional<ContainerReplacer> replacer = Optional.empty();
   private Optional<HostCommands> host = Optional.empty();
+  private Optional<String> holder = Optional.empty();
   private final ExecutorService workers = DockerEnvironment.workers();
 
   CommandContainers(OwnProject project, HelperContainers helpers, Optional<ServicesTarget> stack)
@@ -74,9 +76,7 @@ final class CommandContainers implements AutoCloseable {
             .withArrayProperty("volumes")
             .add(folders.add(each.getKey()) + ":" + Containers.SDK_FOLDER + ":z");
         if (suite.flatMap(TestSuite::ownService).equals(Optional.of(each.getKey()))) {
-          service
-              .withArrayProperty("volumes")
-              .add(idleProgram() + ":" + IdleProgram.PATH + ":ro,z");
+          service.withArrayProperty("volumes").add(idleMount());
         }
       } catch (IOException e) {
         throw noFolder(e);
@@ -105,6 +105,35 @@ final class CommandContainers implements AutoCloseable {
         workers);
   }
 
+  /**
+   * Returns how to start a container that is new, if the engine alone would leave it incomplete.
+   */
+  Optional<Runnable> firstStart(String container) {
+    synchronized (replacing) {
+      return replacer.flatMap(each -> each.firstStart(container));
+    }
+  }
+
+  /** Returns what Compose has said against new containers that did start, since the last call. */
+  List<String> complaints() {
+    synchronized (replacing) {
+      return replacer.map(ContainerReplacer::complaints).orElse(List.of());
+    }
+  }
+
+  /** Says so if Compose could not start a new container at all. */
+  Optional<String> failure() {
+    return replacer.flatMap(ContainerReplacer::failure);
+  }
+
+  void leaveIdle(List<String> services) {
+    try {
+      replacer.orElseThrow().replaceByIdle(services, idleMount());
+    } catch (IOException | EnvironmentException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+
   /** Waits for a replacement, so that no container is created while the project is removed. */
   void stopReplacing() {
     synchronized (replacing) {
@@ -120,18 +149,26 @@ final class CommandContainers implements AutoCloseable {
     return host;
   }
 
+  /** Keeps the user's volumes in use while tests run, since Docker deletes no such volume. */
+  void protect(List<String> volumes) throws EnvironmentException {
+    if (!volumes.isEmpty()) {
+      holder = Optional.of(helpers.holding(volumes));
+    }
+  }
+
   /**
    * Gives the services their ports and container names again, for commands on this machine.
    *
    * @param written the stack before it was set apart from the user's
    */
-  void openToHost(ComposeFile file, ComposeConfig config, Stack written, EngineEndpoint engine)
+  void openToHost(
+      ComposeFile file, ComposeConfig config, Stack written, UsersCopy users, EngineEndpoint engine)
       throws EnvironmentException {
-    UsersCopy users = new UsersCopy(project.client());
+    boolean hasIpv6 = hasIpv6Loopback();
     for (ComposeService service : written.services()) {
       ObjectNode keys = config.services().get(service.name());
       service.ports().stream()
-          .map(PortMapping::onLoopback)
+          .flatMap(port -> port.onLoopback(hasIpv6).stream())
           .distinct()
           .forEach(keys.putArray("ports")::add);
       service
@@ -146,8 +183,16 @@ final class CommandContainers implements AutoCloseable {
     }
   }
 
-  /** It lies in the cache, since the temporary folder may not allow programs. */
-  private Path idleProgram() throws IOException {
+  private static boolean hasIpv6Loopback() {
+    try {
+      return NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null;
+    } catch (IOException noIpv6) {
+      return false;
+    }
+  }
+
+  /** The idle program lies in the cache, since the temporary folder may not allow programs. */
+  private String idleMount() throws IOException {
     String engine = project.client().versionCmd().exec().getArch();
     Architecture processor =
         Architecture.named(engine)
@@ -161,7 +206,7 @@ final class CommandContainers implements AutoCloseable {
       Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rwxr-xr-x"));
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
-    return file;
+    return file + ":" + IdleProgram.PATH + ":ro,z";
   }
 
   /** Returns all containers, once they are created. */
@@ -188,6 +233,7 @@ final class CommandContainers implements AutoCloseable {
   public void close() {
     workers.shutdownNow();
     folders.close();
+    holder.ifPresent(id -> DockerCleanup.attempt(id, () -> helpers.remove(id)));
     host.ifPresent(HostCommands::close);
   }
 }

@@ -44,9 +44,13 @@ record ComposeConfig(ObjectNode root) {
     }
   }
 
+  ComposeConfig copy() {
+    return new ComposeConfig(root.deepCopy());
+  }
+
   /** Returns a copy in which no service waits for these, which are not active. */
   ComposeConfig without(List<String> leftOut) throws EnvironmentException {
-    ComposeConfig rest = new ComposeConfig(root.deepCopy());
+    ComposeConfig rest = copy();
     for (Map.Entry<String, ObjectNode> service : rest.services().entrySet()) {
       for (String key : List.of("depends_on", "links")) {
         if (service.getValue().get(key) instanceof ObjectNode mapping) {
@@ -114,6 +118,13 @@ record ComposeConfig(ObjectNode root) {
 
   Map<String, ObjectNode> services() {
     return section(root, "services");
+  }
+
+  /** Returns the names that the file gives to its volumes, or else their keys. */
+  Set<String> volumeNames(String project) {
+    Set<String> names = new TreeSet<>();
+    section(root, "volumes").forEach((key, volume) -> names.add(name(key, volume, project)));
+    return names;
   }
 
   /** Returns the entries below a key, ready to be changed. */

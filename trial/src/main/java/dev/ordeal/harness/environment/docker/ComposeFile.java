@@ -89,13 +89,20 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
 
   /** Returns the keys of the services of all profiles, unless they are left out. */
   public Map<String, ObjectNode> ofAllProfiles() throws EnvironmentException {
-    Value config = read("ordeal", true);
+    return allOf(read("ordeal", true)).services();
+  }
+
+  /** Returns what Compose would start as this project if all profiles were on. */
+  ComposeConfig withAllProfiles(String project) throws EnvironmentException {
+    return allOf(read(project, true)).without(leftOut);
+  }
+
+  private ComposeConfig allOf(Value config) {
     return ComposeConfig.of(
-            config,
-            config.entries().get("services").entries().keySet().stream()
-                .filter(name -> !leftOut.contains(name))
-                .toList())
-        .services();
+        config,
+        config.entries().get("services").entries().keySet().stream()
+            .filter(name -> !leftOut.contains(name))
+            .toList());
   }
 
   /** Returns a copy that leaves these services out too. */
@@ -293,26 +300,34 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
     if (ran.code != 0) {
       String why = ran.complaint();
       boolean taken = why.contains("already in use") || why.contains("already allocated");
-      throw new EnvironmentException(
+      throw EnvironmentException.neverReady(
           "Compose cannot start %s: %s%s"
               .formatted(this, why, taken ? "; if it runs already, join it with --project" : ""));
     }
   }
 
-  /** Creates the missing containers of a service, without starting them. */
-  void createMissing(EngineEndpoint engine, String project, ComposeConfig config, String service)
+  /** Runs {@code up} with these options for some services, and leaves all others alone. */
+  void upOnly(
+      EngineEndpoint engine,
+      String project,
+      ComposeConfig config,
+      List<String> options,
+      List<String> services)
       throws EnvironmentException {
     Ran ran =
         run(
             folder(),
             readingInput(project),
-            List.of("up", "--no-start", "--no-deps", "--no-recreate", "--no-build", service),
+            Stream.of(List.of("up", "--no-deps", "--no-build"), options, services)
+                .flatMap(List::stream)
+                .toList(),
             engine.variables(),
             config.root().toString(),
             line -> {});
     if (ran.code != 0) {
       throw new EnvironmentException(
-          "Compose cannot replace service %s: %s".formatted(service, ran.complaint()));
+          "Compose cannot replace service %s: %s"
+              .formatted(String.join(", ", services), ran.complaint()));
     }
   }
 

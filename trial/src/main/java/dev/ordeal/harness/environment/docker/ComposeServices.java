@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ClusterPlan;
@@ -176,7 +177,7 @@ final class ComposeServices {
       for (String job : stack.map(ServicesTarget::jobs).orElse(List.of())) {
         own.awaitEnd(job, target.startLimit(), progress);
         if (commands.isPresent() && !optional.contains(job) && own.hasFailed(job)) {
-          throw new EnvironmentException("the job " + job + " has failed");
+          throw EnvironmentException.neverReady("the job " + job + " has failed");
         }
       }
       return new Borrower(engine, target, plan, progress, hint, commands)
@@ -189,10 +190,15 @@ final class ComposeServices {
       String failures = commands.isPresent() ? own.failures() : "";
       EnvironmentException why = DockerCleanup.afterFailedLaunch(e, own::remove);
       commands.ifPresent(CommandContainers::close);
-      throw why.ofTrial().kind() == TrialException.Kind.REFUSED
-          ? why
-          : new EnvironmentException(
-              why.getMessage() + failures + "; harness.log has the containers' output", why);
+      if (why.ofTrial().kind() == TrialException.Kind.REFUSED) {
+        throw why;
+      }
+      String words = why.getMessage() + failures + "; harness.log has the containers' output";
+      // Elsewhere, a cluster that is never ready counts as a failure of the system.
+      throw why.ofTrial().kind() == TrialException.Kind.NEVER_READY
+              && Judge.of(target) == Judge.TESTS
+          ? EnvironmentException.neverReady(words)
+          : new EnvironmentException(words, why);
     }
   }
 
@@ -220,8 +226,8 @@ final class ComposeServices {
       Optional<CommandContainers> commands,
       LaunchProgress progress)
       throws EnvironmentException {
-    ComposeConfig config = compose.resolved(own.name(), active);
-    Stack written = Stack.of(config.root().deepCopy());
+    ComposeConfig resolved = compose.resolved(own.name(), active);
+    Stack written = Stack.of(resolved.root());
     Optional<TestSuite> suite = commands.flatMap(CommandContainers::suite);
     boolean usesHost = suite.filter(TestSuite::usesHost).isPresent();
     // A proxy that reads labels would send the requests of each copy to both.
@@ -229,39 +235,61 @@ final class ComposeServices {
         written.services().stream()
             .flatMap(each -> each.volumes().stream())
             .anyMatch(each -> each.hostPath().orElse("").endsWith("docker.sock"));
+    Optional<UsersCopy> users = Optional.empty();
     if (usesHost || (suite.isPresent() && readsLabels)) {
-      new UsersCopy(own.client()).refuseIfRunning(written, compose);
+      users = Optional.of(new UsersCopy(own.client(), compose));
+      users.get().refuseIfRunning(written);
     }
     if (usesHost) {
       UsersCopy.refuseUsedPorts(written);
     }
+    StackIsolation isolation =
+        new StackIsolation(
+            own.name(),
+            Subnet.ofMachine(),
+            Subnet.ofEngine(own.client()),
+            name -> suite.isEmpty() && (services.isEmpty() || services.contains(name)));
     Sharing sharing = new Sharing(shared);
-    List<Subnet> ofMachine = Subnet.ofMachine();
-    List<Subnet> taken =
-        Stream.concat(Subnet.ofEngine(own.client()).stream(), ofMachine.stream()).toList();
-    new ServiceIsolation(config, own.name(), sharing)
-        .apply(
-            name -> suite.isEmpty() && (services.isEmpty() || services.contains(name)),
-            ofMachine.stream().map(Subnet::address).toList());
-    new NetworkIsolation(config, own.name(), sharing, taken).apply();
-    MountIsolation mounts = new MountIsolation(config, own.name(), sharing);
-    sharing.check();
-    sharing.checkNames();
     DataCopies copies = new DataCopies(own, helpers, sharing, progress);
-    mounts.copy(copies, compose.folder());
-    if (usesHost) {
-      commands.get().openToHost(compose, config, written, engine);
+    InactiveServices inactive = new InactiveServices(isolation, shared);
+    ComposeConfig config = usesHost ? inactive.addedTo(resolved, compose) : resolved.copy();
+    Set<String> volumes = config.volumeNames(own.name());
+    try {
+      isolate(config, isolation, sharing, copies);
+    } catch (EnvironmentException e) {
+      if (active.containsAll(config.services().keySet())) {
+        throw e;
+      }
+      // The data of an inactive service may be too large to copy.
+      inactive.leaveOutAll(e);
+      config = resolved.copy();
+      isolate(config, isolation, sharing, copies);
     }
+    if (usesHost) {
+      commands.get().protect(users.orElseThrow().volumes(volumes));
+      commands.get().openToHost(compose, config, written, users.orElseThrow(), engine);
+    }
+    ObjectNode started = config.root().withObjectProperty("services").retain(active);
     // Other tests would run once beside those that judge.
     suite.ifPresent(
         tests ->
             written.tests().stream()
                 .filter(name -> !tests.runsIn(name) && !services.contains(name))
-                .forEach(config.root().withObjectProperty("services")::remove));
+                .forEach(started::remove));
     if (commands.isPresent()) {
       commands.get().prepare(compose, config, engine);
     }
     compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
-    return Stream.concat(compose.notes().stream(), copies.note().stream()).toList();
+    return Stream.of(compose.notes(), copies.note().stream().toList(), inactive.notes())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private void isolate(
+      ComposeConfig config, StackIsolation isolation, Sharing sharing, DataCopies copies)
+      throws EnvironmentException {
+    MountIsolation mounts = isolation.apply(config, sharing);
+    sharing.checkNames();
+    mounts.copy(copies, file.orElseThrow().folder());
   }
 }

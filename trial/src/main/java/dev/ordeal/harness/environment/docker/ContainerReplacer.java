@@ -5,30 +5,60 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.stack.VolumeMount;
+import dev.ordeal.harness.target.IdleProgram;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
 
 /**
  * Replaces single containers of a trial's own Compose project. Compose itself would replace all
  * replicas at once, so it is only asked for the missing one.
- *
- * @param nextImages the services that get another image
  */
-record ContainerReplacer(
-    ComposeFile file,
-    ComposeConfig config,
-    OwnProject project,
-    EngineEndpoint engine,
-    HelperContainers helpers,
-    Map<String, String> nextImages) {
+final class ContainerReplacer {
   private static final String ANONYMOUS = "[0-9a-f]{64}";
   private static final int DELETED = 2;
+
+  /** The keys that Compose carries out when it starts a container, and the engine does not know. */
+  private static final List<String> OF_START =
+      List.of("configs", "secrets", "pre_start", "post_start");
+
+  private final ComposeFile file;
+  private final ComposeConfig config;
+  private final OwnProject project;
+  private final EngineEndpoint engine;
+  private final HelperContainers helpers;
+
+  /** The services that get another image. */
+  private final Map<String, String> nextImages;
+
+  /** The service of each new container that Compose has yet to start. */
+  private final Map<String, String> unstarted = new HashMap<>();
+
+  private final List<String> complaints = new CopyOnWriteArrayList<>();
+  private volatile Optional<String> failure = Optional.empty();
+
+  ContainerReplacer(
+      ComposeFile file,
+      ComposeConfig config,
+      OwnProject project,
+      EngineEndpoint engine,
+      HelperContainers helpers,
+      Map<String, String> nextImages) {
+    this.file = file;
+    this.config = config;
+    this.project = project;
+    this.engine = engine;
+    this.helpers = helpers;
+    this.nextImages = nextImages;
+  }
 
   /**
    * Replaces a stopped container by a stopped one of the same name, and returns the files that were
@@ -36,14 +66,13 @@ record ContainerReplacer(
    */
   List<String> replace(String name) throws EnvironmentException {
     DockerClient client = project.client();
-    InspectContainerResponse old = client.inspectContainerCmd(name).exec();
+    InspectContainerResponse old =
+        CommandContainer.named(client, name)
+            .orElseThrow(() -> new EnvironmentException("container " + name + " is gone"));
     String service = old.getConfig().getLabels().get(ComposeProject.SERVICE);
     List<String> files = writtenFiles(old);
-    ComposeConfig next = new ComposeConfig(config.root().deepCopy());
+    ComposeConfig next = nextConfig(service);
     ObjectNode keys = next.services().get(service);
-    if (nextImages.containsKey(service)) {
-      keys.put("image", nextImages.get(service)).remove("build");
-    }
     // Volumes that are handed on in this way stay anonymous, and so are deleted with their last
     // container.
     Optional<String> holder =
@@ -57,7 +86,8 @@ record ContainerReplacer(
     }
     List<String> before = containersOf(service).map(InspectContainerResponse::getId).toList();
     client.removeContainerCmd(old.getId()).withForce(true).exec();
-    file.createMissing(engine, project.name(), next, service);
+    file.upOnly(
+        engine, project.name(), next, List.of("--no-start", "--no-recreate"), List.of(service));
     InspectContainerResponse created =
         containersOf(service)
             .filter(each -> !before.contains(each.getId()))
@@ -65,10 +95,74 @@ record ContainerReplacer(
             .orElseThrow(
                 () -> new EnvironmentException("Compose has created no container for " + service));
     if (!created.getName().equals(old.getName())) {
-      client.renameContainerCmd(created.getId()).withName(name).exec();
+      try (ContainerRenumbering renumbering = new ContainerRenumbering(engine)) {
+        renumbering.createTwin(
+            created.getId(), name, old.getConfig().getLabels().get(ComposeProject.NUMBER));
+      } catch (IOException e) {
+        throw new EnvironmentException("cannot reach the engine: " + e.getMessage(), e);
+      }
+      client.removeContainerCmd(created.getId()).withRemoveVolumes(true).exec();
     }
     holder.ifPresent(helpers::remove);
+    if (OF_START.stream().anyMatch(keys::has)) {
+      unstarted.put(name, service);
+    }
     return files;
+  }
+
+  private ComposeConfig nextConfig(String service) {
+    ComposeConfig next = config.copy();
+    if (nextImages.containsKey(service)) {
+      next.services().get(service).put("image", nextImages.get(service)).remove("build");
+    }
+    return next;
+  }
+
+  /** Returns how Compose starts a new container that needs configs, secrets or hooks. */
+  Optional<Runnable> firstStart(String name) {
+    return Optional.ofNullable(unstarted.remove(name)).map(service -> () -> start(name, service));
+  }
+
+  private void start(String name, String service) {
+    try {
+      file.upOnly(
+          engine,
+          project.name(),
+          nextConfig(service),
+          List.of("--detach", "--no-recreate"),
+          List.of(service));
+    } catch (EnvironmentException e) {
+      // After a hook that fails, Compose leaves the container as it is, and so the tests can judge.
+      if (CommandContainer.named(project.client(), name)
+          .filter(found -> !"created".equals(found.getState().getStatus()))
+          .isPresent()) {
+        complaints.add(e.getMessage());
+      } else {
+        failure = Optional.of(e.getMessage());
+      }
+    }
+  }
+
+  List<String> complaints() {
+    List<String> all = List.copyOf(complaints);
+    complaints.removeAll(all);
+    return all;
+  }
+
+  Optional<String> failure() {
+    return failure;
+  }
+
+  /** Replaces all containers of these services by running ones that only wait for commands. */
+  void replaceByIdle(List<String> services, String idleMount) throws EnvironmentException {
+    ComposeConfig idle = config.copy();
+    for (ObjectNode service : idle.services().values()) {
+      IdleProgram.replaceCommandOf(service);
+      service.withArrayProperty("volumes").add(idleMount);
+      // A published port would accept connections although nothing listens behind it.
+      service.remove(List.of("depends_on", "ports", "pre_start", "post_start"));
+    }
+    file.upOnly(engine, project.name(), idle, List.of("--detach", "--force-recreate"), services);
   }
 
   private Stream<InspectContainerResponse> containersOf(String service) {

@@ -9,9 +9,11 @@ import dev.ordeal.harness.environment.LaunchProgress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Copies the user's data into volumes that are removed with the trial's project. A container does
@@ -44,7 +46,7 @@ final class DataCopies {
   private final HelperContainers helpers;
   private final Sharing sharing;
   private final LaunchProgress progress;
-  private final List<String> withFiles = new ArrayList<>();
+  private final Set<String> withFiles = new LinkedHashSet<>();
   private int count;
 
   DataCopies(

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Sha256;
@@ -8,11 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The folder with the settings of the command {@code docker}. */
 record DockerConfig(Path folder) {
   static final String HOST = "DOCKER_HOST";
   static final String CONTEXT = "DOCKER_CONTEXT";
+  static final String FOLDER = "DOCKER_CONFIG";
+  private static final String PLUGINS = "cliPluginsExtraDirs";
 
   /** The context that stands for {@code DOCKER_HOST}, or else for {@link #DEFAULT_ADDRESS}. */
   static final String DEFAULT_CONTEXT = "default";
@@ -34,9 +38,7 @@ record DockerConfig(Path folder) {
 
   static DockerConfig ofThisUser() {
     return new DockerConfig(
-        variable("DOCKER_CONFIG")
-            .map(Path::of)
-            .orElse(Path.of(System.getProperty("user.home"), ".docker")));
+        variable(FOLDER).map(Path::of).orElse(Path.of(System.getProperty("user.home"), ".docker")));
   }
 
   /** Returns a variable of the environment; as for Docker, an empty one is not set. */
@@ -46,6 +48,23 @@ record DockerConfig(Path folder) {
 
   Path file() {
     return folder.resolve("config.json");
+  }
+
+  /** Creates a folder with the same settings, for a docker that looks first among these plugins. */
+  void copyTo(Path copy, Path plugins) throws IOException, EnvironmentException {
+    ObjectNode settings =
+        read(file(), "Docker's settings") instanceof ObjectNode given
+            ? given
+            : Json.JSON.createObjectNode();
+    settings.withArrayProperty(PLUGINS).insert(0, plugins.toString());
+    Files.writeString(new DockerConfig(Files.createDirectory(copy)).file(), settings.toString());
+    if (Files.isDirectory(folder) && Files.isReadable(folder)) {
+      try (Stream<Path> entries = Files.list(folder)) {
+        for (Path each : entries.filter(entry -> !entry.equals(file())).toList()) {
+          Files.createSymbolicLink(copy.resolve(each.getFileName()), each.toAbsolutePath());
+        }
+      }
+    }
   }
 
   /**

@@ -182,7 +182,7 @@ final class DockerEngine {
         address.startsWith("tcp:") && transport.getSslConfig() != null
             ? Optional.of(Path.of(folder).toAbsolutePath().toString())
             : Optional.empty();
-    return new EngineEndpoint(address, certificates, address.equals(ofDocker));
+    return new EngineEndpoint(address, certificates, address.equals(ofDocker), transport);
   }
 
   @SuppressWarnings("deprecation") // Testcontainers has no other way to try them one by one.

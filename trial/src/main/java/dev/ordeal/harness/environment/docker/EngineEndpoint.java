@@ -2,6 +2,7 @@ package dev.ordeal.harness.environment.docker;
 
 import java.util.Map;
 import java.util.Optional;
+import org.testcontainers.dockerclient.TransportConfig;
 
 /**
  * How other programs reach the engine that was found on this machine.
@@ -9,8 +10,13 @@ import java.util.Optional;
  * @param address its address, as in {@code DOCKER_HOST}
  * @param certificates the folder with the certificates, if it is reached with TLS
  * @param isDockersChoice whether the command {@code docker} uses it without being told
+ * @param transport how Ordeal's own client reaches it
  */
-record EngineEndpoint(String address, Optional<String> certificates, boolean isDockersChoice) {
+record EngineEndpoint(
+    String address,
+    Optional<String> certificates,
+    boolean isDockersChoice,
+    TransportConfig transport) {
 
   /**
    * Returns the variables with which Docker and Compose use this engine, whatever else is

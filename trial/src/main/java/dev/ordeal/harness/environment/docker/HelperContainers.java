@@ -5,6 +5,8 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Mount;
+import com.github.dockerjava.api.model.MountType;
+import com.github.dockerjava.api.model.VolumeOptions;
 import com.github.dockerjava.api.model.VolumesFrom;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
@@ -116,6 +118,30 @@ final class HelperContainers {
             HostConfig.newHostConfig()
                 .withNetworkMode("none")
                 .withVolumesFrom(new VolumesFrom(container)),
+            "any",
+            List.of("true"))
+        .exec()
+        .getId();
+  }
+
+  /**
+   * Creates a container that never runs, and only keeps these volumes in use; returns its id. Since
+   * it names each, its removal deletes none, not even an anonymous one.
+   */
+  String holding(List<String> volumes) throws EnvironmentException {
+    List<Mount> mounts =
+        volumes.stream()
+            .map(
+                name ->
+                    new Mount()
+                        .withType(MountType.VOLUME)
+                        .withSource(name)
+                        .withTarget("/held/" + name)
+                        .withReadOnly(true)
+                        .withVolumeOptions(new VolumeOptions().withNoCopy(true)))
+            .toList();
+    return creation(
+            HostConfig.newHostConfig().withNetworkMode("none").withMounts(mounts),
             "any",
             List.of("true"))
         .exec()

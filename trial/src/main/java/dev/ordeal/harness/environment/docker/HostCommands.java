@@ -25,6 +25,9 @@ import java.util.TreeMap;
  * project.
  */
 final class HostCommands implements AutoCloseable {
+  private static final String ADVICE =
+      "Ordeal starts and stops the stack: give it only the command that runs the tests, and put other preparations into --set setup=COMMAND.";
+
   private final OwnProject project;
   private final WorkDirectory directory;
   private final Path folder;
@@ -59,12 +62,18 @@ final class HostCommands implements AutoCloseable {
     ofScript.put("ORDEAL_FOLDER", file.folder().toString());
     ofScript.put("ORDEAL_COMPOSE", String.join(" ", ComposeFile.program()));
     ofScript.put("PATH", System.getenv("PATH"));
+    DockerConfig users = DockerConfig.ofThisUser();
+    ofScript.put(DockerConfig.FOLDER, users.folder().toAbsolutePath().toString());
     Files.write(
         folder.resolve("variables"),
         ofScript.entrySet().stream()
             .map(each -> "export " + each.getKey() + "=" + Shell.quoted(each.getValue()))
             .toList());
     variables.put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
+    // This also reaches a docker that the tests call by its full path, or from a login shell.
+    Path settings = folder.resolve("settings");
+    users.copyTo(settings, folder);
+    variables.put(DockerConfig.FOLDER, settings.toString());
   }
 
   Containers.Execution run(List<String> command) {
@@ -84,14 +93,20 @@ final class HostCommands implements AutoCloseable {
   }
 
   /** Says so if a command has tried to start or stop the stack. */
-  Optional<String> failure() {
+  Optional<String> refusal() {
     try {
       return Optional.of(
-          "the tests call 'docker compose %s', but Ordeal starts and stops the stack: give it only the command that runs the tests, and put other preparations into --set setup=COMMAND"
-              .formatted(Files.readString(folder.resolve("refused")).strip()));
+          "The tests call 'docker compose %s', but %s"
+              .formatted(Files.readString(folder.resolve("refused")).strip(), ADVICE));
     } catch (IOException nothingRefused) {
       return Optional.empty();
     }
+  }
+
+  /** Describes a container that has vanished during the first runs of the tests. */
+  static String removal(String service) {
+    return "The container of %s was removed while the tests ran, perhaps by their own 'docker-compose down', but %s"
+        .formatted(service, ADVICE);
   }
 
   /** Ends all commands, so that none creates a container while the project is removed. */

@@ -132,8 +132,10 @@ record Loan(
    * Starts the container with the addresses that it had. The engine gives out the lowest free one,
    * which may be that of another stopped node, so all lower ones are occupied meanwhile. No other
    * container may start in its networks at the same time.
+   *
+   * @param byCompose starts it in place of the engine's own call
    */
-  void start(HelperContainers helpers) {
+  void start(HelperContainers helpers, Optional<Runnable> byCompose) {
     List<String> occupying = new ArrayList<>();
     try {
       for (Map.Entry<String, ContainerNetwork> each :
@@ -145,7 +147,7 @@ record Loan(
           occupying.add(helpers.occupy(each.getKey(), node));
         }
       }
-      client.startContainerCmd(container).exec();
+      byCompose.orElse(() -> client.startContainerCmd(container).exec()).run();
     } catch (NotModifiedException startedMeanwhile) {
       // It runs, as requested.
     } finally {
@@ -253,7 +255,7 @@ record Loan(
       return;
     }
     if (!Boolean.TRUE.equals(state.getRunning())) {
-      start(helpers);
+      start(helpers, Optional.empty());
       return;
     }
     if (Boolean.TRUE.equals(state.getPaused())) {

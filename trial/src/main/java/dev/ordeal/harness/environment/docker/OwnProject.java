@@ -115,7 +115,7 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     while (!client.listContainersCmd().withLabelFilter(labels).exec().isEmpty()) {
       progress.at(service + " is running", "");
       if (System.nanoTime() > deadline) {
-        throw new EnvironmentException(
+        throw EnvironmentException.neverReady(
             "service %s was taken for a job, but still runs after %d s: if it is a server, name it in --services"
                 .formatted(service, limit.toSeconds()));
       }

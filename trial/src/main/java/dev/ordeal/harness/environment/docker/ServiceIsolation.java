@@ -2,11 +2,13 @@ package dev.ordeal.harness.environment.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.harness.stack.PortMapping;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +22,15 @@ import java.util.stream.Stream;
 final class ServiceIsolation {
   /** The name under which this machine's namespaces and addresses are shared. */
   private static final String HOST = "host";
+
+  /** Docker Desktop, Podman and Lima resolve their names without any {@code extra_hosts}. */
+  private static final Set<String> NAMES_OF_MACHINE =
+      Set.of(
+          "host-gateway",
+          "host.docker.internal",
+          "gateway.docker.internal",
+          "host.containers.internal",
+          "host.lima.internal");
 
   private static final String CONTAINER = "container:";
 
@@ -51,7 +62,7 @@ final class ServiceIsolation {
    * @param ofMachine the addresses of this machine
    */
   void apply(Predicate<String> hasClients, List<InetAddress> ofMachine) {
-    Set<String> outer = new HashSet<>(Set.of("host-gateway"));
+    Set<String> outer = new HashSet<>(NAMES_OF_MACHINE);
     ofMachine.stream()
         .filter(each -> !each.isLoopbackAddress())
         .forEach(each -> outer.add(each.getHostAddress()));
@@ -164,7 +175,7 @@ final class ServiceIsolation {
   /** Through this machine, a service reaches the ports that the user's containers publish. */
   private void waysOut(String name, ObjectNode service, Set<String> outer) {
     Stream.of((settings(service) + " " + service.path("extra_hosts")).split("[^\\w.-]+"))
-        .filter(outer::contains)
+        .filter(word -> outer.contains(word.toLowerCase(Locale.ROOT)))
         .forEach(
             address ->
                 sharing.require(
@@ -184,11 +195,14 @@ final class ServiceIsolation {
   private void ports(String name, ObjectNode service, boolean isNode) {
     JsonNode ports = service.path("ports");
     service.remove("ports");
-    Set<String> exposed = new TreeSet<>(take(service, "expose"));
+    // Compose 2 passes a range on as it is, and docker-java cannot read such a container.
+    Set<String> exposed = new TreeSet<>();
+    take(service, "expose")
+        .forEach(entry -> exposed.addAll(PortMapping.of(TextNode.valueOf(entry)).exposed()));
     for (JsonNode port : ports) {
       PortMapping mapping = PortMapping.of(port);
       String published = mapping.published().orElse("");
-      exposed.add(mapping.target());
+      exposed.addAll(mapping.exposed());
       if (!published.isEmpty() && sharing.allows(published)) {
         service.withArrayProperty("ports").add(port);
       } else if (isNode && advertises(name, service, published)) {

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.model.Container;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.stack.ComposeService;
@@ -8,7 +9,9 @@ import dev.ordeal.harness.stack.PortMapping;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.HostPort;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -16,31 +19,55 @@ import java.util.stream.Stream;
  * trial's.
  */
 final class UsersCopy {
+  private final DockerClient client;
+  private final ComposeFile file;
+  private final String project;
   private final List<Container> containers;
 
-  UsersCopy(DockerClient client) {
+  UsersCopy(DockerClient client, ComposeFile file) throws EnvironmentException {
+    this.client = client;
+    this.file = file;
+    project = file.usersProject();
     containers = client.listContainersCmd().withShowAll(true).exec();
   }
 
+  private boolean isOfProject(Container container) {
+    String its = container.getLabels().getOrDefault(ComposeProject.PROJECT, "");
+    return !its.isEmpty()
+        && !OwnProject.isName(its)
+        && (its.equals(project)
+            || file.folder()
+                .toString()
+                .equals(container.getLabels().get(ComposeProject.PROJECT + ".working_dir")));
+  }
+
   /** Refuses if a container's name or the project's name leads to something that runs already. */
-  void refuseIfRunning(Stack stack, ComposeFile file) throws EnvironmentException {
+  void refuseIfRunning(Stack stack) throws EnvironmentException {
     List<String> names =
         stack.services().stream().flatMap(each -> each.text("container_name").stream()).toList();
-    String project = file.usersProject();
     for (Container each : containers) {
-      String its = each.getLabels().getOrDefault(ComposeProject.PROJECT, "");
-      boolean isOfProject =
-          !its.isEmpty()
-              && !OwnProject.isName(its)
-              && (its.equals(project)
-                  || file.folder()
-                      .toString()
-                      .equals(each.getLabels().get(ComposeProject.PROJECT + ".working_dir")));
       if (!List.of("exited", "created", "dead").contains(each.getState())
-          && (isOfProject || names.contains(DockerCleanup.name(each)))) {
+          && (isOfProject(each) || names.contains(DockerCleanup.name(each)))) {
         throw refusal("your container %s is running".formatted(DockerCleanup.name(each)));
       }
     }
+  }
+
+  /** Returns the volumes of the user's project and containers, and those of these that exist. */
+  List<String> volumes(Set<String> named) {
+    Set<String> names = new HashSet<>(named);
+    containers.stream()
+        .filter(this::isOfProject)
+        .flatMap(each -> each.getMounts().stream())
+        .forEach(mount -> names.add(mount.getName()));
+    new DockerCleanup(client)
+        .volumesWith(ComposeProject.PROJECT + "=" + project)
+        .forEach(volume -> names.add(volume.getName()));
+    return Stream.ofNullable(client.listVolumesCmd().exec().getVolumes())
+        .flatMap(List::stream)
+        .map(InspectVolumeResponse::getName)
+        .filter(names::contains)
+        .toList();
   }
 
   static void refuseUsedPorts(Stack stack) throws EnvironmentException {

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ public final class HostProcess implements Containers.Execution {
   /**
    * Starts a command in the present folder.
    *
-   * @param output a new file, whose name no other command has
+   * @param output a new file, whose name no other command has; it is deleted once {@link #exit} has
+   *     read it
    * @param afterKill ends what it has started elsewhere, such as containers
    */
   public HostProcess(
@@ -67,7 +69,17 @@ public final class HostProcess implements Containers.Execution {
   public CompletionStage<Containers.Exit> exit() {
     return process
         .onExit()
-        .thenApply(ended -> new Containers.Exit(OptionalInt.of(ended.exitValue()), outputSoFar()));
+        .thenApply(ended -> new Containers.Exit(OptionalInt.of(ended.exitValue()), takeOutput()));
+  }
+
+  private String takeOutput() {
+    String text = outputSoFar();
+    try {
+      Files.deleteIfExists(output);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text;
   }
 
   @Override
@@ -75,6 +87,8 @@ public final class HostProcess implements Containers.Execution {
     try (InputStream in = Files.newInputStream(output)) {
       in.skipNBytes(Math.max(0, Files.size(output) - Containers.OUTPUT_CHARS));
       return new String(in.readNBytes(Containers.OUTPUT_CHARS), StandardCharsets.UTF_8);
+    } catch (NoSuchFileException takenAtExit) {
+      return "";
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,9 +1,13 @@
 #!/bin/sh
-# Stands first on the PATH of tests on the host, as docker and as docker-compose. It leads Compose to
-# Ordeal's copy of the stack, whatever files and project the tests name: with the user's own file,
-# `run` would mount the user's data.
+# Stands first on the PATH of tests on the host, as docker and as docker-compose, and is the real
+# docker's plugin for Compose. It leads Compose to Ordeal's copy of the stack, whatever files and
+# project the tests name: with the user's own file, `run` would mount the user's data.
 # Its settings are in a file, since tools such as tox pass on few variables.
 . "${0%/*}/variables"
+if [ "${1:-}" = docker-cli-plugin-metadata ]; then
+  echo '{"SchemaVersion": "0.1.0", "Vendor": "Ordeal"}'
+  exit
+fi
 subcommand() {
   while [ $# -gt 1 ]; do
     case $1 in
@@ -14,7 +18,9 @@ subcommand() {
   done
   echo "${1:-}"
 }
-if [ "${0##*/}" = docker ]; then
+# A plugin gets all arguments of docker.
+if [ "${0##*/}" = docker ] || [ -n "${DOCKER_CLI_PLUGIN_ORIGINAL_CLI_COMMAND:-}" ]; then
+  unset DOCKER_CLI_PLUGIN_ORIGINAL_CLI_COMMAND DOCKER_CLI_PLUGIN_SOCKET
   [ "$(subcommand "$@")" = compose ] || exec docker "$@"
   until [ "$1" = compose ]; do shift; done
   shift

@@ -51,6 +51,7 @@ class IsolationTests {
           services: {a: {image: i}, b: {build: {context: c}, image: i}} | /services/a/build | {"context":"c"}
           services: {a: {build: {tags: [i]}}} | /services/a/build | {}
           services: {a: {ports: ['127.0.0.1:1:2/tcp', {published: 3, target: 4}]}} | /services/a | {"networks":{"default":{}},"expose":["2","4"]}
+          services: {a: {expose: ['7-8', 9/udp], ports: ['1-2:3-4']}} | /services/a/expose | ["3","4","7","8","9/udp"]
           services: {a: {ports: ['9:9'], command: '--advertise a:9'}} | /services/a/expose | ["9"]
           services: {a: {volumes: [{type: volume, source: v}]}}, volumes: {v: {name: x}} | /volumes | {"v":{}}
           services: {a: {environment: {A: 1e3, B: 089, C: '1', D: 10, E: null}}} | /services/a/environment | {"A":"1e3","B":"089","C":"1","D":10,"E":null}
@@ -67,6 +68,8 @@ class IsolationTests {
           """
           services: {a: {network_mode: host}} | host
           services: {a: {extra_hosts: ['h:host-gateway']}} | host
+          services: {a: {environment: {DB: 'postgres://me@host.docker.internal:5432/dev'}}} | host
+          services: {a: {command: [app, --db=Host.Containers.Internal]}} | host
           services: {a: {environment: {DB: 'redis://192.0.2.1:6379'}}} | host
           services: {a: {pid: 'container:c', external_links: [d]}} | c,d
           services: {a: {volumes_from: ['container:c:rw']}} | c
