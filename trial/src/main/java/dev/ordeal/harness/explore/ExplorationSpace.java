@@ -525,7 +525,7 @@ public record ExplorationSpace(
     }
     settings.remove(PLANT);
     if (isStack) {
-      settings.remove(ComposeTarget.SERVING);
+      ComposeTarget.asGiven(settings);
     }
     if (ComposeTarget.of(target).isPresent()) {
       ComposeTarget.RECORDED.forEach(settings::remove);

@@ -53,7 +53,7 @@ public final class RecoveryStrategy implements Strategy {
                 && space.isPlanned()
                 && space.faults().contains(ServiceFault.KILL.fault()));
     return fits
-        ? Optional.of(RecoveryTrials.of(space.target(), faults(space)))
+        ? Optional.of(RecoveryTrials.of(space.target(), ServiceFault.needing(askedFaults(space))))
             .filter(all -> !all.cells().isEmpty())
         : Optional.empty();
   }
@@ -71,7 +71,17 @@ public final class RecoveryStrategy implements Strategy {
         .toList();
   }
 
+  /** Returns the faults of a trial's plan, which refuses those of links if it has only one node. */
   private static List<String> faults(ExplorationSpace space) {
+    return askedFaults(space).stream()
+        .filter(
+            each ->
+                space.size(1) > 1
+                    || !List.of(ServiceFault.CUT.fault(), ServiceFault.SLOW.fault()).contains(each))
+        .toList();
+  }
+
+  private static List<String> askedFaults(ExplorationSpace space) {
     // A target says which faults it survives, and may need a restart after a full disk.
     Predicate<String> isPromised =
         fault ->
@@ -88,10 +98,6 @@ public final class RecoveryStrategy implements Strategy {
                 space.isGeneral()
                     || space.faults().contains(each)
                     || space.faults().contains(each.split(":", -1)[0]))
-        .filter(
-            each ->
-                space.size(1) > 1
-                    || !List.of(ServiceFault.CUT.fault(), ServiceFault.SLOW.fault()).contains(each))
         .toList();
   }
 

@@ -4,6 +4,8 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;
@@ -81,6 +83,9 @@ public record FailedRun(
             .sorted()
             .findFirst()
             .orElse(rule.wasRepaired() ? Symptom.NEEDS_A_RESTART : Symptom.NO_RESTART_HELPS);
+    if (!rule.wasRepaired()) {
+      notRestarted().ifPresent(lines::add);
+    }
     lines.addAll(files());
     if (!run.exits().isEmpty()) {
       symptom = Symptom.CRASHES;
@@ -88,6 +93,23 @@ public record FailedRun(
       symptom = Symptom.DATA_ON_NO_VOLUME;
     }
     return diagnosis(stuck.orElse("the stack") + " does not recover", lines, symptom);
+  }
+
+  /** A search makes every service a node, but a single trial or a scenario may name fewer. */
+  private Optional<Line> notRestarted() {
+    ServicesTarget stack = TargetAbilities.of(target).find(ServicesTarget.class).orElseThrow();
+    List<String> others = new ArrayList<>(logs.keySet());
+    others.removeAll(stack.jobs());
+    stack.services().forEach(each -> others.remove(each.name()));
+    stack.suite().flatMap(TestSuite::ownService).ifPresent(others::remove);
+    return Optional.of(others)
+        .filter(names -> !names.isEmpty())
+        .map(
+            names ->
+                new Line(
+                    "restarts",
+                    "only nodes were restarted, so %s may be stuck; explore restarts every service"
+                        .formatted(String.join(" or ", names))));
   }
 
   public Diagnosis ofItems(ItemLedger.Wrong item) {

@@ -8,15 +8,24 @@ import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The numbered trials that ask whether a stack recovers. Each round has a trial for each cell of
  * the recovery table.
+ *
+ * @param services all of the stack, also those without a row
+ * @param leftOut names the cells that were asked for and cannot be tried, with the reasons
  */
-public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> cells) {
+public record RecoveryTrials(
+    List<ServicesTarget.Service> services, List<Cell> cells, List<String> leftOut) {
   /** A fault of a service. */
   public record Cell(ServicesTarget.Service service, ServiceFault fault) {}
 
@@ -45,28 +54,55 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
 
   private static final long MILLI = 1_000_000;
 
-  /** Returns the trials that need only these faults. */
-  public static RecoveryTrials of(Target target, List<String> faults) {
+  /** Returns the trials of these columns. */
+  public static RecoveryTrials of(Target target, List<ServiceFault> columns) {
     List<ServicesTarget.Service> all = ServicesTarget.servicesOf(target);
     Judge judge = Judge.of(target);
-    return new RecoveryTrials(
-        all,
-        Stream.of(ServiceFault.values())
-            .filter(fault -> faults.contains(fault.fault()))
-            .flatMap(
-                fault ->
-                    all.stream()
-                        .filter(each -> fault.canHit(each, all))
-                        .map(each -> new Cell(each, fault)))
+    List<Cell> asked =
+        columns.stream()
+            .flatMap(fault -> all.stream().map(each -> new Cell(each, fault)))
             // Walks are for the members of a cluster.
-            .filter(cell -> judge == Judge.TESTS || !cell.service.hasPeers())
-            // Clients keep the addresses of their nodes, so those cannot change.
             .filter(
                 cell ->
-                    !judge.hasClients()
-                        || cell.fault.steps(cell.service, all).stream()
-                            .noneMatch(WalkStep::needsContainers))
-            .toList());
+                    judge == Judge.TESTS
+                        ? ServicesTarget.getsFaults(target, cell.service)
+                        : !cell.service.hasPeers())
+            .toList();
+    return new RecoveryTrials(all, asked, List.of())
+        .without(cell -> cell.fault.obstacle(cell.service, all))
+        .without(
+            cell ->
+                Optional.of(
+                        "a target's clients need the containers and addresses that they began with")
+                    .filter(
+                        any ->
+                            judge.hasClients()
+                                && cell.fault.steps(cell.service, all).stream()
+                                    .anyMatch(WalkStep::needsContainers)));
+  }
+
+  /** Returns the table without the cells for which a function gives a reason. */
+  public RecoveryTrials without(Function<Cell, Optional<String>> obstacle) {
+    Map<Optional<String>, List<Cell>> byReason =
+        cells.stream()
+            .collect(Collectors.groupingBy(obstacle, LinkedHashMap::new, Collectors.toList()));
+    List<String> notes = new ArrayList<>(leftOut);
+    byReason.forEach((reason, some) -> reason.ifPresent(why -> notes.add(leftOut(some, why))));
+    return new RecoveryTrials(services, byReason.getOrDefault(Optional.empty(), List.of()), notes);
+  }
+
+  private static String leftOut(List<Cell> some, String why) {
+    return "the table has no %s for %s, since %s"
+        .formatted(
+            some.stream()
+                .map(cell -> "'" + cell.fault.words() + "'")
+                .distinct()
+                .collect(Collectors.joining(" or ")),
+            some.stream()
+                .map(cell -> cell.service.name())
+                .distinct()
+                .collect(Collectors.joining(", ")),
+            why);
   }
 
   public Cell cell(int number) {

@@ -10,6 +10,7 @@ import dev.ordeal.harness.walk.WalkStep.Way;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,8 +48,8 @@ public enum ServiceFault {
     }
 
     @Override
-    boolean canHit(Service service, List<Service> all) {
-      return !service.hasFixedAddress();
+    Optional<String> obstacle(Service service, List<Service> all) {
+      return ifFixed(service);
     }
   },
   STARTS_LATE("kill", "a reboot at which %s starts late") {
@@ -64,8 +65,9 @@ public enum ServiceFault {
     }
 
     @Override
-    boolean canHit(Service service, List<Service> all) {
-      return !bootedBefore(service, all).isEmpty();
+    Optional<String> obstacle(Service service, List<Service> all) {
+      return Optional.of("no other service has 'restart: always' or 'unless-stopped'")
+          .filter(any -> bootedBefore(service, all).isEmpty());
     }
   },
   POWER("power", "%s loses power") {
@@ -81,8 +83,8 @@ public enum ServiceFault {
     }
 
     @Override
-    boolean canHit(Service service, List<Service> all) {
-      return all.size() > 1;
+    Optional<String> obstacle(Service service, List<Service> all) {
+      return ifAlone(all);
     }
   },
   PAUSE("pause", "%s is paused for a minute") {
@@ -104,8 +106,8 @@ public enum ServiceFault {
     }
 
     @Override
-    boolean canHit(Service service, List<Service> all) {
-      return all.size() > 1;
+    Optional<String> obstacle(Service service, List<Service> all) {
+      return ifAlone(all);
     }
   },
   FAILOVER("kill", "%s vanishes and returns at another address") {
@@ -116,8 +118,8 @@ public enum ServiceFault {
     }
 
     @Override
-    boolean canHit(Service service, List<Service> all) {
-      return !service.hasFixedAddress();
+    Optional<String> obstacle(Service service, List<Service> all) {
+      return ifFixed(service);
     }
   },
 
@@ -130,8 +132,8 @@ public enum ServiceFault {
     }
 
     @Override
-    boolean canHit(Service service, List<Service> all) {
-      return all.size() > 1;
+    Optional<String> obstacle(Service service, List<Service> all) {
+      return ifAlone(all);
     }
   },
 
@@ -162,6 +164,11 @@ public enum ServiceFault {
   /** Returns the fault that it needs, as on the command line. */
   public String fault() {
     return fault;
+  }
+
+  /** Returns the columns that need only these faults. */
+  public static List<ServiceFault> needing(List<String> faults) {
+    return Stream.of(values()).filter(column -> faults.contains(column.fault)).toList();
   }
 
   public String words() {
@@ -228,7 +235,20 @@ public enum ServiceFault {
   }
 
   boolean canHit(Service service, List<Service> all) {
-    return true;
+    return obstacle(service, all).isEmpty();
+  }
+
+  /** Returns why this fault cannot hit a service. */
+  Optional<String> obstacle(Service service, List<Service> all) {
+    return Optional.empty();
+  }
+
+  private static Optional<String> ifFixed(Service service) {
+    return Optional.of("the file fixes its address").filter(any -> service.hasFixedAddress());
+  }
+
+  private static Optional<String> ifAlone(List<Service> all) {
+    return Optional.of("the stack has no other service").filter(any -> all.size() == 1);
   }
 
   private static List<String> bootedBefore(Service late, List<Service> all) {

@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.walk.OfferedActions;
@@ -138,7 +139,7 @@ public record TrialScript(
             case ROUNDS, LONG, ELECTIONS ->
                 text.get().cell().isEmpty()
                     ? random
-                    : RecoveryTrials.of(plan.target(), text.get().faults())
+                    : RecoveryTrials.of(plan.target(), ServiceFault.needing(text.get().faults()))
                         .amidRequests(
                             text.get().cell().getAsInt(),
                             RoleTarget.servingClients(plan.target(), nodes));
@@ -161,7 +162,7 @@ public record TrialScript(
   private static Walk recoveryWalk(TrialPlan plan, WalkText text) {
     int number =
         text.cell().orElseGet(() -> new SplittableRandom(plan.seed()).nextInt(Integer.MAX_VALUE));
-    return RecoveryTrials.of(plan.target(), text.faults())
+    return RecoveryTrials.of(plan.target(), ServiceFault.needing(text.faults()))
         .walk(number, plan.seed(), plan.workload().settings().get(CommandWorkload.RECOVERY_LIMIT));
   }
 

@@ -32,7 +32,7 @@ record StackLine(Map<String, Object> ofTarget, Map<String, Object> ofWorkload) {
 
   static Map<String, Object> of(TrialPlan plan) {
     Map<String, Object> all = new LinkedHashMap<>(plan.target().settings().changes());
-    all.remove(ComposeTarget.SERVING);
+    all.remove(ComposeTarget.SERVING, all.get("services"));
     all.putAll(plan.workload().settings().changes());
     return all;
   }

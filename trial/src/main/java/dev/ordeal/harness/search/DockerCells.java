@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -38,31 +39,22 @@ final class DockerCells {
    * Returns the cells of a shard: column by column, and first the services that most others need.
    */
   static RecoveryTrials of(SearchPlan plan, ComposeTarget target, Consumer<String> notes) {
-    RecoveryTrials all = RecoveryTrials.of(target, plan.space().faults());
-    List<Cell> cells = new ArrayList<>(all.cells());
-    if (plan.space().nemesis().equals(ExplorationSpace.MAIN)) {
-      cells.removeIf(cell -> !RecoveryTable.MAIN_FAULTS.contains(cell.fault().words()));
-    }
-    String disks = "power and full disk need the simulator: leave out --on docker to get them";
-    if (cells.removeIf(cell -> SIMULATED.contains(cell.fault()))) {
-      if (cells.isEmpty()) {
-        throw new IllegalArgumentException(disks);
-      }
-      notes.accept(disks);
-    }
     Stack stack = target.stack();
-    if (cells.removeIf(
-        cell ->
-            OF_NETWORK.contains(cell.fault())
-                && !stack.service(cell.service().name(), target.files()).hasOwnNetwork())) {
-      notes.accept("a service without a network of its own gets no fault of the network");
+    RecoveryTrials all =
+        RecoveryTrials.of(
+                target,
+                ServiceFault.needing(plan.space().faults()).stream()
+                    .filter(
+                        column ->
+                            !plan.space().nemesis().equals(ExplorationSpace.MAIN)
+                                || RecoveryTable.MAIN_FAULTS.contains(column.words()))
+                    .toList())
+            .without(cell -> obstacle(cell, target));
+    List<Cell> cells = new ArrayList<>(all.cells());
+    if (cells.isEmpty()) {
+      throw new IllegalArgumentException(String.join("; ", all.leftOut()));
     }
-    if (cells.removeIf(
-        cell ->
-            cell.fault() == ServiceFault.REPLACE && stack.lendsNamespace(cell.service().name()))) {
-      notes.accept("a service in whose namespace another one lives is not replaced");
-    }
-
+    all.leftOut().forEach(notes);
     if (!target.nextImages().isEmpty()
         && cells.stream()
             .noneMatch(
@@ -86,14 +78,29 @@ final class DockerCells {
         Comparator.comparing(Cell::fault)
             .thenComparing(cell -> -stack.needing(cell.service().name()).size()));
     // Otherwise a shard could have only a service that the tests do not use.
-    int rows = all.services().size();
+    int rows = (int) cells.stream().map(Cell::service).distinct().count();
     int shift = rows % plan.step() == 0 ? 1 : 0;
     return new RecoveryTrials(
         all.services(),
         IntStream.range(0, cells.size())
             .filter(i -> (i + shift * (i / rows)) % plan.step() == plan.shard() - 1)
             .mapToObj(cells::get)
-            .toList());
+            .toList(),
+        all.leftOut());
+  }
+
+  private static Optional<String> obstacle(Cell cell, ComposeTarget target) {
+    String service = cell.service().name();
+    if (SIMULATED.contains(cell.fault())) {
+      return Optional.of("faults of disks need the simulator: leave out --on docker to get them");
+    }
+    if (OF_NETWORK.contains(cell.fault())
+        && !target.stack().service(service, target.files()).hasOwnNetwork()) {
+      return Optional.of("it has no network of its own");
+    }
+    return Optional.of("another service lives in its namespace")
+        .filter(
+            any -> cell.fault() == ServiceFault.REPLACE && target.stack().lendsNamespace(service));
   }
 
   /** Returns how long some cells take if the stack recovers at once. */

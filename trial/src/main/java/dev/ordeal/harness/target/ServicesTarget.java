@@ -37,7 +37,15 @@ public interface ServicesTarget extends JoiningTarget {
       List<String> dependencies,
       Set<String> restartedWith) {}
 
-  /** Returns the services that get faults; none if the target is not a Compose file. */
+  /** Returns whether {@code --services} has chosen a service of a stack with ordinary tests. */
+  static boolean getsFaults(Target target, Service service) {
+    return TargetAbilities.of(target)
+        .find(ServicesTarget.class)
+        .filter(stack -> stack.servingNodes().containsAll(service.nodes()))
+        .isPresent();
+  }
+
+  /** Returns the services that are nodes; none if the target is not a Compose file. */
   static List<Service> servicesOf(Target target) {
     return TargetAbilities.of(target)
         .find(ServicesTarget.class)
@@ -82,7 +90,10 @@ public interface ServicesTarget extends JoiningTarget {
   /** Returns the nodes of each role. */
   List<List<String>> nodesOfRoles();
 
-  /** Returns the nodes that clients talk to. */
+  /**
+   * Returns the nodes that clients talk to; under ordinary tests, those that the table has rows
+   * for.
+   */
   List<String> servingNodes();
 
   /** Returns the services that must have ended before a trial begins. */

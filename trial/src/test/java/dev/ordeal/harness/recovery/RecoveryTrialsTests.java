@@ -23,7 +23,8 @@ class RecoveryTrialsTests {
             Stream.of(ServiceFault.values())
                 .flatMap(
                     fault -> SERVICES.stream().map(each -> new RecoveryTrials.Cell(each, fault)))
-                .toList());
+                .toList(),
+            List.of());
     return ((ProbeSteps) trials.amidRequests(number, List.of("n1")))
         .steps().stream().map(StepText::of).toList();
   }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param nodes by their names n1, n2 and so on
  * @param others the containers that faults spare, by their own names
- * @param serving the nodes that clients talk to
+ * @param serving the nodes that clients talk to; under ordinary tests, those that get faults
  * @param jobs the services that end by themselves
  */
 public record ComposeLayout(
@@ -86,6 +86,10 @@ public record ComposeLayout(
                 Collectors.toList()));
   }
 
+  List<String> servicesOf(Collection<String> some) {
+    return List.copyOf(group(some, ComposeService::name).keySet());
+  }
+
   NodeNames names() {
     Map<String, String> names = new LinkedHashMap<>();
     nodes.forEach((node, replica) -> names.put(node, shortName(replica)));
@@ -93,17 +97,20 @@ public record ComposeLayout(
   }
 
   /** Says which container each node is. */
-  String inWords(boolean hasNumbers) {
+  String inWords(boolean hasNumbers, boolean hasTests) {
+    List<String> hit = hasTests ? serving : List.copyOf(nodes.keySet());
+    String spared =
+        all().entrySet().stream()
+            .filter(each -> !hit.contains(each.getKey()))
+            .map(each -> shortName(each.getValue()))
+            .collect(Collectors.joining(", "));
     return (hasNumbers ? "" : "faults hit ")
-        + nodes.entrySet().stream()
-            .map(node -> (hasNumbers ? node.getKey() + " is " : "") + shortName(node.getValue()))
-            .collect(Collectors.joining(", "))
-        + (serving.size() < nodes.size() ? "; clients talk to " + String.join(", ", serving) : "")
-        + (others.isEmpty()
-            ? ""
-            : others.values().stream()
-                .map(ComposeLayout::shortName)
-                .collect(Collectors.joining(", ", "; faults spare ", "")));
+        + (hasNumbers ? nodes.keySet() : hit)
+            .stream()
+                .map(node -> (hasNumbers ? node + " is " : "") + shortName(nodes.get(node)))
+                .collect(Collectors.joining(", "))
+        + (serving.size() < hit.size() ? "; clients talk to " + String.join(", ", serving) : "")
+        + (spared.isEmpty() ? "" : "; faults spare " + spared);
   }
 
   private static String shortName(Replica replica) {

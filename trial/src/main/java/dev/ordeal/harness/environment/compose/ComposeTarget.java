@@ -44,6 +44,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,8 +66,8 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   public static final String TESTS = "tests";
 
   /**
-   * The setting that names the services with clients. Under ordinary tests it only says that the
-   * roles are known.
+   * The setting that names the services with clients. Under ordinary tests it names those that get
+   * faults, while all services are nodes.
    */
   public static final String SERVING = "client-services";
 
@@ -171,30 +172,37 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
    * themselves.
    */
   public Optional<ComposeTarget> withNewJobs(List<String> ended, Consumer<String> notes) {
-    if (jobs().containsAll(ended)
-        || services().stream().allMatch(each -> ended.contains(each.name()))) {
+    if (jobs().containsAll(ended) || ended.containsAll(layout.servicesOf(layout.serving()))) {
       return Optional.empty();
     }
     notes.accept(
         "%1$s ended with exit code 0 without a fault, so it counts as a job and has no row; --set jobs=%1$s saves a start"
             .formatted(String.join(",", ended)));
-    return Optional.of(withJobs(ended));
+    return Optional.of(
+        withRoles(
+            layout.servicesOf(layout.serving()),
+            layout.servicesOf(layout.nodes().keySet()),
+            ended));
   }
 
-  /** Returns a copy in which these services are jobs, and not nodes. */
-  ComposeTarget withJobs(List<String> ended) {
-    String nodes =
-        services().stream()
-            .map(Service::name)
-            .filter(name -> !ended.contains(name))
-            .collect(Collectors.joining(","));
+  /**
+   * Returns a copy with these parts under ordinary tests.
+   *
+   * @param faulted the services that get faults, and the first numbers
+   * @param watched the further nodes
+   * @param ended the services that are jobs, even if another list has them
+   */
+  ComposeTarget withRoles(List<String> faulted, List<String> watched, List<String> ended) {
+    Function<Stream<String>, String> running =
+        names ->
+            names.distinct().filter(name -> !ended.contains(name)).collect(Collectors.joining(","));
     return (ComposeTarget)
         with(
             Map.of(
                 ComposeSettings.NODES.name(),
-                nodes,
+                running.apply(Stream.concat(faulted.stream(), watched.stream())),
                 SERVING,
-                nodes,
+                running.apply(faulted.stream()),
                 ComposeSettings.JOBS.name(),
                 Stream.concat(jobs().stream(), ended.stream())
                     .distinct()
@@ -274,7 +282,8 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   /** Says which container each node is, and what the simulation leaves out. */
   public List<String> notes() {
     List<String> notes =
-        new ArrayList<>(List.of(layout.inWords(suite.isEmpty() || shownNames().isEmpty())));
+        new ArrayList<>(
+            List.of(layout.inWords(suite.isEmpty() || shownNames().isEmpty(), suite.isPresent())));
     suite.map(TestSuite::note).ifPresent(notes::add);
     simulated.map(SimulatedStack::notes).ifPresent(notes::addAll);
     return notes;
@@ -294,13 +303,21 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     return options;
   }
 
+  /**
+   * Changes the settings of a stack with ordinary tests into those that a user gives its search.
+   */
+  public static void asGiven(Map<String, Object> settings) {
+    Optional.ofNullable(settings.remove(SERVING))
+        .ifPresent(faulted -> settings.put(DockerEnvironment.SERVICES, faulted));
+  }
+
   /** Returns the {@link #OPTIONS} that make just these containers the nodes. */
   public Map<String, Object> options(Collection<String> nodes) {
     return Map.of(
         DockerEnvironment.COMPOSE,
         files(),
         DockerEnvironment.SERVICES,
-        String.join(",", layout.group(nodes, ComposeService::name).keySet()));
+        String.join(",", layout.servicesOf(nodes)));
   }
 
   // ---- its nodes
@@ -485,7 +502,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
             image ->
                 Stack.getting(
                         image,
-                        layout.nodes().values().stream().map(Replica::service).toList(),
+                        layout.serving().stream()
+                            .map(layout.nodes()::get)
+                            .map(Replica::service)
+                            .toList(),
                         each -> each.text("image").orElse(each.name()))
                     .forEach(service -> next.put(service.name(), image)));
     return next;

@@ -7,6 +7,7 @@ import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestSuite;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -77,27 +78,21 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
               target.with(
                   Map.of(ComposeTarget.TESTS, target.suiteChoice().guess(target.settings()))));
     }
-    if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isPresent()) {
-      return target.withJobs(
-          target.stack().likelyJobs().stream()
-              .filter(job -> target.services().stream().noneMatch(each -> each.name().equals(job)))
-              .toList());
-    }
-    List<String> tests =
-        Stream.concat(target.stack().tests().stream(), target.suite().get().ownService().stream())
-            .toList();
-    String nodes =
-        names(
-            target.layout().nodes().values().stream()
-                .map(Replica::service)
-                .filter(service -> !tests.contains(service.name())));
-    if (target.stack().likelyJobs().containsAll(List.of(nodes.split(",", -1))) || nodes.isEmpty()) {
+    List<String> chosen = ComposeSettings.names(target.settings(), ComposeSettings.NODES);
+    List<String> jobs =
+        target.stack().likelyJobs().stream().filter(job -> !chosen.contains(job)).toList();
+    List<String> running = new ArrayList<>(target.stack().names());
+    Stream.of(jobs, target.jobs(), target.stack().tests()).forEach(running::removeAll);
+    target.suite().get().ownService().ifPresent(running::remove);
+    if (chosen.isEmpty() && running.isEmpty()) {
       throw new IllegalArgumentException(
           target.files()
               + " has only tests and jobs: name the services that get faults with --services");
     }
-    return ((ComposeTarget) target.with(Map.of(ComposeSettings.NODES.name(), nodes)))
-        .withJobs(target.stack().likelyJobs());
+    return target.withRoles(
+        chosen.isEmpty() ? running : target.layout().servicesOf(target.layout().serving()),
+        Stream.concat(chosen.stream(), running.stream()).toList(),
+        jobs);
   }
 
   private static boolean areOpen(ComposeTarget target) {
