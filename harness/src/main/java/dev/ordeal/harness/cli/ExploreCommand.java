@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.compose.NoTestsException;
@@ -298,6 +299,7 @@ final class ExploreCommand implements Callable<Integer> {
     SearchRecord search = result.page().search();
     List<FailureStore.Kept> kept = List.copyOf(result.fresh().values());
     output.worst(kept);
+    SearchSummary summary = new SearchSummary(result, plan.bounds());
 
     output.working("writing the reports");
     Optional<CoverageReport> lines =
@@ -319,10 +321,13 @@ final class ExploreCommand implements Callable<Integer> {
       }
       all.put("page", result.page().path().toString());
       lines.ifPresent(report -> all.put("lineCoverage", report));
-      out.print(JsonLine.of(all));
+      out.print(
+          summary.withCommands(
+              JsonLine.of(all),
+              words -> new String(JsonStringEncoder.getInstance().quoteAsString(words))));
     }
     output.caveats(progress);
-    output.end(new SearchSummary(result, plan.bounds()));
+    output.end(summary);
     out.flush();
     return switch (search.outcome()) {
       case FAILED -> ExitCode.INVALID;

@@ -29,6 +29,9 @@ final class FailureTable {
       lines.addAll(RecoveryText.table(recovery, Terminal.out()));
       lines.addAll(recovery.remarks());
     }
+    if (!search.failedStart().isEmpty()) {
+      lines.add(search.failedStart());
+    }
     List<FailureEntry> plain =
         search.failures().stream()
             .filter(

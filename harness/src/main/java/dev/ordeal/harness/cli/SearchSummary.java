@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.drive.Doubt;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.Explorer;
@@ -28,10 +29,25 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
                 : search().notes());
     // The page lists the untried items.
     ended.plan().map(CoveragePlan.Status::words).ifPresent(notes::remove);
-    return FailureTable.of(
-        ended.page(),
-        notes,
-        List.of("", "result: " + result(), "tried: " + tried(), "next: " + next()));
+    return withCommands(
+        FailureTable.of(
+            ended.page(),
+            notes,
+            List.of("", "result: " + result(), "tried: " + tried(), "next: " + next())),
+        UnaryOperator.identity());
+  }
+
+  /**
+   * Puts the user's commands on the host into a text, since the record of a search lacks them.
+   *
+   * @param escaped writes words as the text has them
+   */
+  String withCommands(String text, UnaryOperator<String> escaped) {
+    return ComposeTarget.hostOf(ended.space().target())
+        .map(
+            host ->
+                text.replace(escaped.apply(host.storedOptions()), escaped.apply(host.options())))
+        .orElse(text);
   }
 
   private SearchRecord search() {

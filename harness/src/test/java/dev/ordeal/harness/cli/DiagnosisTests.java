@@ -117,7 +117,9 @@ class DiagnosisTests {
   void a_stack_that_does_not_start_is_unknown_and_keeps_its_logs() throws IOException {
     Result result = explore("sim", "ls /nothing", "--seeds=9");
     assertThat(result.exitCode()).as("%s", result).isEqualTo(ExitCode.UNKNOWN);
-    assertThat(result.out()).contains("explore --on docker", "1 trial ");
+    assertThat(result.out())
+        .contains("explore --on docker", "1 trial ", "The stack does not start")
+        .doesNotContain("unclear");
     assertThat(read("explore/latest/nodes/n2/node.log")).contains("/nothing");
   }
 

@@ -1,10 +1,14 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.docker.TestEngine;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,11 +150,10 @@ class DockerSearchTests {
 
   @Test
   void a_service_that_does_not_start_is_named_with_its_log() throws IOException {
-    assertEnds(
-        explore(with(FIXED, "services: {counter: {restart: 'no', command: 'ls /no-config'}}")),
-        2,
-        "counter stays down",
-        "/no-config");
+    Result result =
+        explore(with(FIXED, "services: {counter: {restart: 'no', command: 'ls /no-config'}}"));
+
+    assertEnds(result, 2, "counter stays down", "/no-config", "8 of 8 cells were not tried");
   }
 
   @Test
@@ -273,5 +276,158 @@ class DockerSearchTests {
         0,
         "NEVER",
         "\"state\":\"known\"");
+  }
+
+  @Test
+  void a_program_that_does_not_exist_is_refused_before_the_stack_starts() {
+    assertEnds(
+        explore(FIXED, "--", "npm test"), 254, "'npm test' is not on the PATH", "separate words");
+    assertEnds(explore(FIXED, "--", "./no-tests.sh"), 254, "is not an executable file");
+    assertThat(folder.resolve("table")).doesNotExist();
+  }
+
+  @Test
+  void no_file_has_a_command_of_the_host() throws IOException {
+    Result result =
+        explore(FIXED, "--set=setup=true madeUpPhrase1", "--", "false", "madeUpPhrase2");
+
+    assertEnds(result, 2, "The tests fail without any fault");
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertThat(new String(Files.readAllBytes(file), UTF_8))
+            .as("%s", file)
+            .doesNotContain("madeUpPhrase");
+      }
+    }
+    assertThat(Files.readString(folder.resolve("searches/latest/search.json")))
+        .contains("-- COMMAND");
+  }
+
+  @Test
+  void a_container_that_vanishes_after_the_start_is_an_error_of_the_harness() {
+    String tests =
+        "echo >>%s/runs; [ $(wc -l <%<s/runs) -lt 4 ] || docker rm -f $(docker compose ps -q web)"
+            .formatted(folder);
+
+    Result result = explore(FIXED, "--", "sh", "-c", tests);
+
+    assertEnds(result, 255, "the container of web is gone");
+    assertThat(result.out() + result.err()).doesNotContain("unclear", "The tests fail");
+  }
+
+  @Test
+  void tests_reach_a_profile_and_ipv6_and_find_no_earlier_output() throws IOException {
+    int port;
+    try (ServerSocket free = new ServerSocket(0)) {
+      port = free.getLocalPort();
+    }
+    String files =
+        with(
+            FIXED,
+            """
+  services:
+    web: {ports: ['%s:8000'], expose: ['9000-9002']}
+    cli: {image: 'debian:bookworm-slim', profiles: [tools], volumes: ['%s:/data'], command: touch /data/by-cli}
+    debug: {image: 'debian:bookworm-slim', profiles: [tools], network_mode: host}
+  """
+                .formatted(port, Files.createDirectory(folder.resolve("data"))));
+    boolean hasIpv6 = NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null;
+    String tests =
+        """
+  docker compose --profile tools run --rm -T cli && echo the profile ran
+  docker compose run --rm -T debug true || echo not in the network of the host
+  head -n 1 </dev/tcp/%s/%s
+  docker compose port web 8000
+  echo outputs: $(ls "${COMPOSE_FILE%%/*}" | grep -c -e -run-)
+  false"""
+            .formatted(hasIpv6 ? "::1" : "127.0.0.1", port);
+
+    explore(files, "--set=setup=true", "--", "bash", "-c", tests);
+
+    assertThat(Files.readString(folder.resolve("table/latest/tests.log")))
+        .contains(
+            "the profile ran",
+            "not in the network of the host",
+            "visitor",
+            "127.0.0.1:" + port,
+            "outputs: 1");
+    assertThat(folder.resolve("data")).isEmptyDirectory();
+  }
+
+  @Test
+  @Tag("nightly")
+  void tests_that_only_enter_containers_are_unable_to_fail() {
+    assertEnds(
+        explore(
+            FIXED,
+            "--nemesis=action:restart",
+            "--seeds=1",
+            "--",
+            "sh",
+            "-c",
+            "docker compose exec -T web true && docker compose exec -T counter true"),
+        2,
+        "unable to fail");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_replica_is_replaced_with_its_number_networks_and_volumes() throws IOException {
+    String files =
+        with(
+            FIXED,
+            """
+  services:
+    counter: {networks: [back]}
+    web: {scale: 2, networks: [front, back], volumes: [/kept], tmpfs: [/scratch], ports: ['8000']}
+  networks: {front: {}, back: {}}
+  """);
+    String each = "for i in 1 2; do docker compose exec -T --index $i web %s || exit; done";
+
+    Result result =
+        explore(
+            files,
+            "--services=web",
+            "--nemesis=action:restart",
+            "--shard=2/3",
+            "--set=setup=" + each.formatted("touch /kept/file"),
+            "--",
+            "sh",
+            "-c",
+            each.formatted(
+                "bash -c 'ls /kept/file /scratch /sys/class/net/eth1 && grep visitor </dev/tcp/web/8000'"));
+
+    assertEnds(result, 0, "web, replace: ");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_new_container_gets_its_configs_and_hooks_with_compose_2() throws Exception {
+    Needs.that(
+        Prerequisite.COMPOSE_2,
+        new ProcessBuilder("docker", "compose", "version").start().waitFor() == 0,
+        "'docker compose' does not work");
+    String files =
+        with(
+            FIXED,
+            """
+  services:
+    web:
+      configs: [{source: app, target: /app.conf}]
+      secrets: [home]
+      post_start: [{command: [touch, /hook]}]
+  configs: {app: {content: blue}}
+  secrets: {home: {environment: HOME}}
+  """);
+
+    Result result =
+        explore(
+            files,
+            "--services=web",
+            "--nemesis=action:restart",
+            "--shard=2/3",
+            "--set=tests=web: ls /app.conf /run/secrets/home /hook && bash /app/smoke.sh");
+
+    assertEnds(result, 0, "web, replace: ");
   }
 }

@@ -177,4 +177,65 @@ class RecoveryVerdictTests {
 
     assertThat(result.out()).contains("worker stays down", "On Docker it sometimes hangs");
   }
+
+  @Test
+  void a_service_without_faults_is_still_found_stuck_and_cut_off() throws IOException {
+    Result result =
+        explore(STUCK.formatted(""), "--services=counter --nemesis=kill,partition --seeds=6");
+
+    assertThat(result.out())
+        .contains(
+            "faults hit counter; faults spare web",
+            "FAILED  web does not recover after counter is killed",
+            "web had 1 connection to counter",
+            "counter, cut: ")
+        .doesNotContain("web, kill");
+    assertThat(Files.readString(folder.resolve("searches/latest/search.json")))
+        .contains("--services counter ");
+  }
+
+  @Test
+  void a_scenario_with_fewer_nodes_says_which_services_it_could_not_restart() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("kill.scenario"),
+            scenario(files(STUCK.formatted("")), "counter", "kill counter"));
+
+    Result.of("replay", file.toString(), "--store=" + folder);
+
+    assertThat(Files.readString(folder.resolve("scenario/latest/report.html")))
+        .contains("so web may be stuck");
+  }
+
+  @Test
+  void a_column_that_is_left_out_is_named_with_the_reason() throws IOException {
+    Path alone =
+        Files.writeString(
+            folder.resolve("alone.yml"),
+            "services: {db: {image: 'debian:bookworm-slim', command: sleep infinity}}");
+
+    Result result =
+        Result.of(
+            "explore",
+            "--compose=" + alone,
+            "--set=tests=db: true",
+            "--nemesis=kill,delay",
+            "--seeds=1",
+            "--store=" + folder);
+
+    assertThat(result.out())
+        .contains(
+            "no 'slow' for db, since the stack has no other service",
+            "no 'starts late' for db, since no other service has 'restart: always'");
+  }
+
+  @Test
+  void a_late_recovery_is_marked_in_the_table() throws IOException {
+    Result result =
+        explore(
+            "counter: {command: [sh, -c, 'mkdir /once || sleep 20; exec perl /app/counter.pl']}",
+            "--services=counter --nemesis=kill --seeds=1");
+
+    assertThat(result.out()).contains(" s, late", "later than the limit of 4s");
+  }
 }

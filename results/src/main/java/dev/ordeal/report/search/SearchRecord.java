@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param subject what headings call it; its name in files of earlier releases
  * @param connections those of all its trials
  * @param phases where its time went
+ * @param failedStart says why a fresh stack did not start or pass its tests; empty if all did
  */
 public record SearchRecord(
     String name,
@@ -49,7 +50,8 @@ public record SearchRecord(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<RecoveryCell> recovery,
     @JsonSetter(nulls = Nulls.AS_EMPTY) String subject,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Connection> connections,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Phase> phases) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Phase> phases,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) String failedStart) {
   /** The folder of searches in a run store. */
   public static final String FOLDER = "searches";
 
@@ -94,7 +96,7 @@ public record SearchRecord(
       List<String> notes) {
     this(
         name, command, known, ended, millis, failures, tried, errors, notes, List.of(), name,
-        List.of(), List.of());
+        List.of(), List.of(), "");
   }
 
   /** Returns the record of a search that has not run. */
@@ -120,6 +122,7 @@ public record SearchRecord(
     }
     return count(State.NOT_CHECKED) + count(State.SUSPECTED) > 0
             || lacksVerdicts()
+            || !failedStart.isEmpty()
             || new RecoveryTable(recovery).isDoubtful()
         ? Outcome.UNKNOWN
         : Outcome.PASSED;
@@ -163,6 +166,9 @@ public record SearchRecord(
     }
     new RecoveryTable(recovery).untried().ifPresent(parts::add);
     parts.addAll(errors);
+    if (!failedStart.isEmpty()) {
+      parts.add(failedStart);
+    }
     if (!ended) {
       parts.add("the search has not finished");
     }
@@ -193,7 +199,8 @@ public record SearchRecord(
         recovery,
         subject,
         connections,
-        phases);
+        phases,
+        failedStart);
   }
 
   /**
@@ -231,7 +238,8 @@ public record SearchRecord(
         RecoveryCell.merged(recovery, other.recovery),
         subject.equals(name) ? other.subject : subject,
         Tried.both(connections, other.connections).stream().distinct().toList(),
-        millis >= other.millis ? phases : other.phases);
+        millis >= other.millis ? phases : other.phases,
+        failedStart.isEmpty() ? other.failedStart : failedStart);
   }
 
   private List<FailureEntry> acceptable() {

@@ -35,7 +35,8 @@ class SearchPageTests {
                 List.of(cell),
                 "shop",
                 List.of(),
-                List.of()),
+                List.of(),
+                ""),
             new RunStore(store).create("shop", Instant.EPOCH));
 
     page.write();

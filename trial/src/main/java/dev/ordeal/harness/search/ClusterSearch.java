@@ -232,6 +232,10 @@ public final class ClusterSearch {
             .map(
                 cells ->
                     new SimulatedTable(cells, directory, RecoveryStrategy.hasOnlyTable(space)));
+    RecoveryStrategy.trials(space).stream()
+        .flatMap(table -> table.leftOut().stream())
+        .filter(words -> !notes.contains(words))
+        .forEach(this::note);
     Triage triage =
         new Triage(plan, space, list, simulator, shortcuts, progress, this::note, this::changed);
     Consumer<ExplorationProgress> tell =
@@ -508,7 +512,8 @@ public final class ClusterSearch {
                 recovery.map(table -> table.table().cells()).orElse(List.of()),
                 plan.subject(),
                 counts.connections(),
-                times.phases()),
+                times.phases(),
+                recovery.flatMap(SimulatedTable::failedStart).orElse("")),
             directory);
     page.write();
     progress.saved(page);

@@ -32,7 +32,7 @@ public record Commands(
   /** Returns those of the command line, for a search with these further options. */
   public static Commands of(ExplorationSpace space, List<String> options) {
     Optional<HostAccess> host = ComposeTarget.hostOf(space.target());
-    String ending = host.map(HostAccess::options).orElse("");
+    String ending = host.map(HostAccess::storedOptions).orElse("");
     String search =
         Shell.ordeal("explore")
             + (host.isPresent()
@@ -71,7 +71,7 @@ public record Commands(
     Map<String, Object> settings = new LinkedHashMap<>(space.target().settings().changes());
     settings.putAll(space.workload().settings().changes());
     settings.remove(ComposeTarget.ON_DOCKER);
-    settings.remove(ComposeTarget.SERVING);
+    ComposeTarget.asGiven(settings);
     ComposeTarget.RECORDED.forEach(settings::remove);
     settings.values().removeIf(HostAccess.ON_HOST::equals);
     return Secrets.masked(settings).entrySet().stream()

@@ -94,6 +94,9 @@ final class DockerSearch {
 
   ClusterSearch.Result run() throws TrialException, IOException {
     notes.addAll(ComposeFile.parse(target.files()).notes());
+    if (plan.bounds().threads() > 1) {
+      notes.add("--threads has no effect on Docker, which tries one cell at a time");
+    }
     notes.forEach(note -> progress.say("note: " + note));
     notes.add(target.suite().orElseThrow().note());
     progress.say(target.suite().orElseThrow().note());
@@ -109,13 +112,13 @@ final class DockerSearch {
           new SharedStack().run();
         }
       }
+      if (!canTestsFail && tally.unfit().isEmpty() && tally.table().missing() == 0) {
+        passesControl(trials.cell(0), WalkStep.WatchSuite.USUAL);
+      }
     } catch (TrialException e) {
       boolean isStopped = e.kind() == TrialException.Kind.INTERRUPTED;
       save(!isStopped, isStopped ? List.of() : List.of(Secrets.masked(e.getMessage())));
       throw e;
-    }
-    if (!canTestsFail && tally.unfit().isEmpty() && tally.table().missing() == 0) {
-      passesControl(trials.cell(0), WalkStep.WatchSuite.USUAL);
     }
     long nanos = System.nanoTime() - startNanos;
     if (tally.unfit().isEmpty() && failures.failingBuild() == 0) {
@@ -178,8 +181,15 @@ final class DockerSearch {
       } else {
         Cell cell = shared.remove(0);
         progress.say(name(cell) + ": suspected, and repeated on a fresh stack now");
-        suspect(cell, ended.result());
-        examine(cell, passed, Optional.of(ended));
+        // The note stays on the page if the search ends first, or the repeats show something else.
+        String note =
+            "%s is suspected, and not confirmed: %s".formatted(name(cell), ended.result().words());
+        notes.add(note);
+        save(false, List.of());
+        if (examine(cell, passed, Optional.of(ended))) {
+          notes.remove(note);
+          save(false, List.of());
+        }
       }
     }
 
@@ -250,8 +260,9 @@ final class DockerSearch {
    * Runs a cell on a fresh stack; if it passes there, also after the earlier cells.
    *
    * @param suspicion how it has failed on a shared stack
+   * @return whether the cell now accounts for the suspicion
    */
-  private void examine(Cell cell, List<Cell> earlier, Optional<DockerTrial.Ended> suspicion)
+  private boolean examine(Cell cell, List<Cell> earlier, Optional<DockerTrial.Ended> suspicion)
       throws TrialException, IOException {
     Scenario scenario = scenario("explore", trials.steps(cell));
     DockerTrial.Ended ended = DockerTrial.run(scenario, new Telling());
@@ -275,7 +286,9 @@ final class DockerSearch {
     RecoveryResult result = ended.result();
     if (result.outcome().isUnfit()) {
       cannotJudge(cell, ended);
-    } else if (contradicts(ended, suspicion)) {
+      return false;
+    }
+    if (contradicts(ended, suspicion)) {
       DockerTrial.Ended once = suspicion.orElseThrow();
       noteUnclear(cell, once);
       fill(
@@ -284,9 +297,12 @@ final class DockerSearch {
               Outcome.UNCLEAR,
               "It failed once, but not on a fresh stack. " + once.result().words()),
           true);
-    } else if (result.outcome().isPass()) {
-      fill(cell, result, ended.tookEffect());
-    } else if (passesControl(cell, ended.control())) {
+      return true;
+    }
+    if (!result.outcome().isPass()) {
+      if (!passesControl(cell, ended.control())) {
+        return false;
+      }
       if (ended.failure().isPresent()) {
         failed++;
         failures.add(
@@ -299,15 +315,16 @@ final class DockerSearch {
       }
       shared.stream().filter(other -> other.service().equals(cell.service())).forEach(alone::add);
       shared.removeAll(alone);
-      fill(cell, result, ended.tookEffect());
     }
+    fill(cell, result, ended.tookEffect());
+    return suspicion.stream()
+        .map(once -> once.result().outcome())
+        .allMatch(seen -> !seen.isFailure() || seen == result.outcome());
   }
 
-  /** A shared stack is not waited for as long, so a late recovery explains its failure. */
   private boolean contradicts(DockerTrial.Ended again, Optional<DockerTrial.Ended> suspicion) {
     return suspicion.isPresent()
-        && again.result().outcome().isPass()
-        && again.result().millis() < recoveryLimit().plus(Baseline.SLACK).toMillis();
+        && again.result().contradicts(suspicion.get().result(), recoveryLimit());
   }
 
   private Duration recoveryLimit() {
@@ -320,7 +337,7 @@ final class DockerSearch {
             .formatted(
                 name(cell),
                 Shell.ordeal("replay", ended.run().orElseThrow().run().path()),
-                ComposeTarget.hostOf(target).orElseThrow().options()));
+                ComposeTarget.hostOf(target).orElseThrow().storedOptions()));
   }
 
   private boolean passesControl(Cell cell, WalkStep.WatchSuite watch)
@@ -350,15 +367,14 @@ final class DockerSearch {
               progress.say(note);
             })
         .ifPresentOrElse(
-            this::begin, () -> tally.add(trials.cells().indexOf(cell), ended.result(), false));
-  }
-
-  /** Puts a suspicion on the page until the next result, since Ctrl-C may come first. */
-  private void suspect(Cell cell, RecoveryResult result) throws IOException {
-    String note = "%s is suspected, and not confirmed: %s".formatted(name(cell), result.words());
-    notes.add(note);
-    save(false, List.of());
-    notes.remove(note);
+            this::begin,
+            () -> {
+              if (ended.hasStarted()) {
+                tally.add(trials.cells().indexOf(cell), ended.result(), false);
+              } else {
+                tally.addFailedStart(ended.result().words());
+              }
+            });
   }
 
   private void fill(Cell cell, RecoveryResult result, boolean tookEffect) {
@@ -395,7 +411,8 @@ final class DockerSearch {
                 tally.table().cells(),
                 plan.subject() + " on Docker",
                 List.of(),
-                List.of()),
+                List.of(),
+                tally.failedStart().orElse("")),
             directory);
     page.write();
     progress.saved(page);

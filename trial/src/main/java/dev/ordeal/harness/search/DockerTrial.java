@@ -33,7 +33,6 @@ import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.NemesisPlan;
-import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,12 +67,14 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   /**
    * How a trial ended.
    *
-   * @param run empty if the stack did not start
+   * @param hasStarted whether the tests have passed before the first step
+   * @param run empty if Compose could not start the stack
    * @param control what must pass without faults, to match all its runs of the tests
    */
   public record Ended(
       RecoveryResult result,
       boolean tookEffect,
+      boolean hasStarted,
       Optional<TrialResult> run,
       WalkStep.WatchSuite control) {
     public Optional<Failure> failure() {
@@ -88,6 +89,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   private Optional<Path> directory = Optional.empty();
 
   private boolean tookEffect;
+  private boolean hasStarted;
 
   private volatile boolean isJvmEnding;
   private volatile boolean isLaunching = true;
@@ -114,11 +116,11 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   /**
    * Runs a scenario whose target was made for Docker.
    *
-   * @throws TrialException if it is refused or interrupted, or there is no engine
+   * @throws TrialException if it is refused or interrupted, or the harness fails
    */
   public static Ended run(Scenario scenario, Guide guide) throws TrialException, IOException {
     TestSuite.of(scenario.plan().target())
-        .flatMap(TestSuite::unnamed)
+        .flatMap(suite -> suite.unnamed().or(suite::missingProgram))
         .ifPresent(
             why -> {
               throw new IllegalArgumentException(why);
@@ -161,18 +163,19 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
                   ScenarioTrial.keeper(Optional.of(ScenarioText.of(scenario, List.of())))
                       .and(this)));
       if (RecoveryResult.in(run.get().history()).isEmpty()) {
-        giveUp(run.get().verdict().reason());
+        throw new TrialException(TrialException.Kind.FAILED, run.get().verdict().reason());
       }
     } catch (TrialException e) {
       if (isJvmEnding) {
         throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);
       }
-      if (directory.isEmpty()
-          || e.kind() == TrialException.Kind.REFUSED
-          || e.kind() == TrialException.Kind.INTERRUPTED) {
+      if (e.kind() != TrialException.Kind.NEVER_READY) {
         throw e;
       }
-      giveUp(Phrases.capitalized(e.getMessage()) + ". See " + directory.get() + ".");
+      results.add(
+          RecoveryResult.of(
+              RecoveryResult.Outcome.UNUSABLE_TESTS,
+              Phrases.capitalized(e.getMessage()) + ". See " + directory.orElseThrow() + "."));
     }
     RecoveryResult last = results.get(results.size() - 1);
     if (!last.details().output().isEmpty()) {
@@ -185,6 +188,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
     return new Ended(
         last,
         tookEffect,
+        hasStarted,
         run,
         results.stream()
             .map(RecoveryResult::control)
@@ -199,10 +203,6 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
         scenario.plan().nemesis().faults().stream()
             .filter(fault -> !(fault instanceof ActionFault))
             .toList());
-  }
-
-  private void giveUp(String why) {
-    results.add(RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, Secrets.masked(why)));
   }
 
   private void keepOutput(String output, boolean shows) throws IOException {
@@ -269,6 +269,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
 
   @Override
   public void started(Baseline baseline) {
+    hasStarted = true;
     guide.started(baseline);
   }
 

@@ -68,6 +68,10 @@ final class SimulatedTable {
     if (result.isEmpty()) {
       return tally.addUndecided(number, run.verdict().reason());
     }
+    if (result.get().outcome().isUnfit() && !outcome.hasSteps()) {
+      tally.addFailedStart(result.get().words());
+      return Optional.empty();
+    }
     Optional<RecoveryCell> changed =
         tally.add(number, result.get(), FaultEffects.anyIn(run.history()));
     if (changed.isPresent() && result.get().outcome() == RecoveryResult.Outcome.UNCLEAR) {
@@ -96,6 +100,10 @@ final class SimulatedTable {
 
   RecoveryTable table() {
     return tally.table();
+  }
+
+  Optional<String> failedStart() {
+    return tally.failedStart();
   }
 
   Optional<String> unfit() {

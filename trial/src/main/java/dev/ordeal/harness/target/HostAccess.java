@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -28,12 +29,17 @@ public record HostAccess(List<String> tests, Map<String, String> lines, Optional
   /** What a setting has in place of such a command. */
   public static final String ON_HOST = "on-host";
 
+  private static final String PLACEHOLDER = "COMMAND";
+
   /** Takes any settings, and keeps the commands for this machine. */
   public HostAccess {
     lines = new TreeMap<>(lines);
     lines
         .entrySet()
         .removeIf(each -> !SETTINGS.contains(each.getKey()) || isInService(each.getValue()));
+    // The tests may print their own command line.
+    Secrets.learn(tests);
+    lines.values().forEach(line -> Secrets.learn(List.of(line)));
   }
 
   /** Returns whether a line has the form {@code SERVICE: COMMAND}. */
@@ -41,14 +47,26 @@ public record HostAccess(List<String> tests, Map<String, String> lines, Optional
     return line.matches("(?s)[\\w.-]+ *:.*");
   }
 
-  /** Returns the end of a command line that gives it again. */
+  /** Returns the end of a command line that gives it again. It is only for the terminal. */
   public String options() {
+    return options(UnaryOperator.identity(), tests);
+  }
+
+  /**
+   * Returns the {@link #options} with a word in place of each command, since a command can hold a
+   * password that nothing marks as one.
+   */
+  public String storedOptions() {
+    return options(line -> PLACEHOLDER, tests.isEmpty() ? tests : List.of(PLACEHOLDER));
+  }
+
+  private String options(UnaryOperator<String> shown, List<String> command) {
     List<String> words = new ArrayList<>(List.of("--on", "docker"));
     shared.ifPresent(names -> words.addAll(List.of("--share", names)));
-    lines.forEach((name, line) -> words.addAll(List.of("--set", name + "=" + line)));
-    if (!tests.isEmpty()) {
+    lines.forEach((name, line) -> words.addAll(List.of("--set", name + "=" + shown.apply(line))));
+    if (!command.isEmpty()) {
       words.add("--");
-      words.addAll(tests);
+      words.addAll(command);
     }
     return Secrets.masked(
         words.stream().map(word -> " " + Shell.quoted(word)).collect(Collectors.joining()));
