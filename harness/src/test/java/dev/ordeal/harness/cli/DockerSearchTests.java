@@ -52,6 +52,12 @@ class DockerSearchTests {
             .toArray(String[]::new));
   }
 
+  private static int freePort() throws IOException {
+    try (ServerSocket free = new ServerSocket(0)) {
+      return free.getLocalPort();
+    }
+  }
+
   private static void assertEnds(Result result, int exitCode, String... words) {
     assertThat(result.out() + result.err()).contains(words);
     assertThat(result.exitCode()).as("%s", result).isEqualTo(exitCode);
@@ -317,10 +323,7 @@ class DockerSearchTests {
 
   @Test
   void tests_reach_a_profile_and_ipv6_and_find_no_earlier_output() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
+    int port = freePort();
     String files =
         with(
             FIXED,
@@ -429,5 +432,66 @@ class DockerSearchTests {
             "--set=tests=web: ls /app.conf /run/secrets/home /hook && bash /app/smoke.sh");
 
     assertEnds(result, 0, "web, replace: ");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_failure_of_an_earlier_fault_goes_to_the_cell_of_that_fault() throws IOException {
+    // The first stack breaks at its second fault, the second never, and all others at their first.
+    String setup = "echo >>%s/stacks".formatted(folder);
+    String tests =
+        """
+  starts=$(docker compose exec -T web cat /kept/starts | wc -l)
+  case $(wc -l <%s/stacks) in 1) broken=3 ;; 2) broken=99 ;; *) broken=2 ;; esac
+  [ "$starts" != "$broken" ] && docker compose exec -T web bash /app/smoke.sh"""
+            .formatted(folder);
+    String files =
+        with(
+            FIXED,
+            "services: {web: {init: true, volumes: [/kept], command: [sh, -c, 'echo >>/kept/starts; exec perl /app/web.pl']}}");
+
+    Result result =
+        explore(
+            files,
+            "--services=web",
+            "--nemesis=action:restart",
+            "--seeds=2",
+            "--set=setup=" + setup,
+            "--",
+            "sh",
+            "-c",
+            tests);
+
+    assertEnds(result, 1, "web, restart: NEVER", "web, replace: unclear");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_container_that_docker_cannot_start_again_is_an_error_of_the_harness() throws Exception {
+    int port = freePort();
+    String name = "squatter-" + ProcessHandle.current().pid();
+    String files = with(FIXED, "services: {counter: {ports: ['%s:7000']}}".formatted(port));
+    // Amid the outage, the tests give the port of the stopped service to another container.
+    String tests =
+        "docker compose exec -T counter true || docker run -d --rm --name %s -p 127.0.0.1:%s:1 debian:bookworm-slim sleep 99"
+            .formatted(name, port);
+
+    Result result;
+    try {
+      result =
+          explore(
+              files,
+              "--services=counter",
+              "--nemesis=kill",
+              "--shard=2/4",
+              "--",
+              "sh",
+              "-c",
+              tests);
+    } finally {
+      new ProcessBuilder("docker", "kill", name).start().waitFor();
+    }
+
+    assertEnds(result, 255, "Docker cannot start");
   }
 }

@@ -273,7 +273,38 @@ final class DockerSearch {
               "explore",
               Stream.concat(inTurn(earlier).stream(), trials.steps(cell).stream()).toList());
       ended = DockerTrial.run(scenario, new Telling());
+      if (!ended.result().outcome().isUnfit() && ended.checks() <= earlier.size()) {
+        // An earlier fault has failed this time, so the run has never reached that of this cell.
+        fillUnconfirmed(cell, suspicion.orElseThrow());
+        settle(earlier.get(ended.checks() - 1), scenario, ended);
+        return true;
+      }
     }
+    if (contradicts(ended, suspicion)) {
+      fillUnconfirmed(cell, suspicion.orElseThrow());
+      return true;
+    }
+    Optional<Outcome> shown = settle(cell, scenario, ended);
+    return shown.isPresent()
+        && suspicion.stream()
+            .map(once -> once.result().outcome())
+            .allMatch(seen -> !seen.isFailure() || seen == shown.get());
+  }
+
+  private void fillUnconfirmed(Cell cell, DockerTrial.Ended once) {
+    noteUnclear(cell, once);
+    fill(
+        cell,
+        RecoveryResult.of(
+            Outcome.UNCLEAR, "It failed once, but not on a fresh stack. " + once.result().words()),
+        true);
+  }
+
+  /** Fills a cell from its run on a fresh stack, and returns its outcome if the tests can judge. */
+  private Optional<Outcome> settle(Cell cell, Scenario first, DockerTrial.Ended ofFirst)
+      throws TrialException, IOException {
+    Scenario scenario = first;
+    DockerTrial.Ended ended = ofFirst;
     if (ended.result().outcome() == Outcome.UNCLEAR && !end.hasPassed()) {
       progress.say(name(cell) + ": no restart helped; repeating it with no test near the fault");
       Scenario quiet = scenario("explore", trials.undisturbedSteps(cell, recoveryLimit()));
@@ -286,22 +317,11 @@ final class DockerSearch {
     RecoveryResult result = ended.result();
     if (result.outcome().isUnfit()) {
       cannotJudge(cell, ended);
-      return false;
-    }
-    if (contradicts(ended, suspicion)) {
-      DockerTrial.Ended once = suspicion.orElseThrow();
-      noteUnclear(cell, once);
-      fill(
-          cell,
-          RecoveryResult.of(
-              Outcome.UNCLEAR,
-              "It failed once, but not on a fresh stack. " + once.result().words()),
-          true);
-      return true;
+      return Optional.empty();
     }
     if (!result.outcome().isPass()) {
       if (!passesControl(cell, ended.control())) {
-        return false;
+        return Optional.empty();
       }
       if (ended.failure().isPresent()) {
         failed++;
@@ -317,9 +337,7 @@ final class DockerSearch {
       shared.removeAll(alone);
     }
     fill(cell, result, ended.tookEffect());
-    return suspicion.stream()
-        .map(once -> once.result().outcome())
-        .allMatch(seen -> !seen.isFailure() || seen == result.outcome());
+    return Optional.of(result.outcome());
   }
 
   private boolean contradicts(DockerTrial.Ended again, Optional<DockerTrial.Ended> suspicion) {

@@ -68,6 +68,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
    * How a trial ended.
    *
    * @param hasStarted whether the tests have passed before the first step
+   * @param checks how many checks it has made, including the one with this result
    * @param run empty if Compose could not start the stack
    * @param control what must pass without faults, to match all its runs of the tests
    */
@@ -75,6 +76,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
       RecoveryResult result,
       boolean tookEffect,
       boolean hasStarted,
+      int checks,
       Optional<TrialResult> run,
       WalkStep.WatchSuite control) {
     public Optional<Failure> failure() {
@@ -189,6 +191,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
         last,
         tookEffect,
         hasStarted,
+        results.size(),
         run,
         results.stream()
             .map(RecoveryResult::control)

@@ -29,8 +29,8 @@ final class BorrowedContainers {
   private final List<String> notes = new ArrayList<>();
   private Optional<BorrowedLinks> links = Optional.empty();
   private Optional<ClientRelays> clients = Optional.empty();
-  private volatile Optional<String> moved = Optional.empty();
-  private volatile boolean mayMove;
+  private volatile Optional<String> failure = Optional.empty();
+  private volatile boolean isJudgedByTests;
   private boolean isClosed;
 
   /**
@@ -111,12 +111,22 @@ final class BorrowedContainers {
       throw new IllegalStateException("the cluster is closed");
     }
     Optional<Effect> seen = Optional.empty();
-    if (links.isPresent()) {
-      seen = links.get().start(loan, byCompose);
-    } else {
-      loan.start(helpers, byCompose);
+    try {
+      if (links.isPresent()) {
+        seen = links.get().start(loan, byCompose);
+      } else {
+        loan.start(helpers, byCompose);
+      }
+    } catch (RuntimeException e) {
+      // Tests would blame the stack for a service that the engine has left down.
+      if (isJudgedByTests && !loan.lacksProgram()) {
+        failure =
+            Optional.of(
+                "Docker cannot start %s again: %s".formatted(loan.container(), EngineError.of(e)));
+      }
+      throw e;
     }
-    return hasMoved(loan) ? moved.map(why -> new Effect(Status.PARTLY, why)) : seen;
+    return hasMoved(loan) ? failure.map(why -> new Effect(Status.PARTLY, why)) : seen;
   }
 
   /**
@@ -151,11 +161,11 @@ final class BorrowedContainers {
   }
 
   /**
-   * Lets containers keep the addresses that their restart policy gives them, since no client of
-   * Ordeal needs the old ones.
+   * Notes that ordinary tests judge the trial. Containers may then keep the addresses that their
+   * restart policy gives them, since no client of Ordeal needs the old ones.
    */
-  void allowMoves() {
-    mayMove = true;
+  void judgeByTests() {
+    isJudgedByTests = true;
   }
 
   private Loan loan(String node) {
@@ -167,21 +177,21 @@ final class BorrowedContainers {
     if (now.isEmpty() || now.equals(loan.addresses())) {
       return false;
     }
-    if (mayMove) {
+    if (isJudgedByTests) {
       note("Docker gave %s another address when it started again".formatted(loan.node()));
       loan.addresses().putAll(now);
       return false;
     }
-    moved =
+    failure =
         Optional.of(
             "container %s came back with the addresses %s in place of %s, so clients and faults miss it: give it a fixed address"
                 .formatted(loan.name(), now.values(), loan.addresses().values()));
     return true;
   }
 
-  /** Returns why the trial cannot go on, if a container has lost its address. */
-  Optional<String> moved() {
-    return moved;
+  /** Returns why the trial cannot go on, if a container has lost its address or cannot start. */
+  Optional<String> failure() {
+    return failure;
   }
 
   /** Ends the faults that are still in force, and removes what the trial has created. */

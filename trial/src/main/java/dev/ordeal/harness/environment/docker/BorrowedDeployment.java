@@ -316,7 +316,7 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   @Override
   public Optional<String> failure() {
-    return borrowed.moved().or(() -> commands.flatMap(CommandContainers::failure));
+    return borrowed.failure();
   }
 
   @Override

@@ -105,7 +105,7 @@ record Borrower(
             engine, labels, new HelperContainers(engine, labels, progress), loans, own);
     try {
       if (isJudgedByTests()) {
-        borrowed.allowMoves();
+        borrowed.judgeByTests();
       }
       borrowed.take();
       notes.forEach(borrowed::note);

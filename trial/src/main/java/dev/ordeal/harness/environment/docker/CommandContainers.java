@@ -121,11 +121,6 @@ final class CommandContainers implements AutoCloseable {
     }
   }
 
-  /** Says so if Compose could not start a new container at all. */
-  Optional<String> failure() {
-    return replacer.flatMap(ContainerReplacer::failure);
-  }
-
   void leaveIdle(List<String> services) {
     try {
       replacer.orElseThrow().replaceByIdle(services, idleMount());

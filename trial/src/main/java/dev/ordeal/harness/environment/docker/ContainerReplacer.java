@@ -43,7 +43,6 @@ final class ContainerReplacer {
   private final Map<String, String> unstarted = new HashMap<>();
 
   private final List<String> complaints = new CopyOnWriteArrayList<>();
-  private volatile Optional<String> failure = Optional.empty();
 
   ContainerReplacer(
       ComposeFile file,
@@ -132,14 +131,13 @@ final class ContainerReplacer {
           List.of("--detach", "--no-recreate"),
           List.of(service));
     } catch (EnvironmentException e) {
-      // After a hook that fails, Compose leaves the container as it is, and so the tests can judge.
       if (CommandContainer.named(project.client(), name)
           .filter(found -> !"created".equals(found.getState().getStatus()))
-          .isPresent()) {
-        complaints.add(e.getMessage());
-      } else {
-        failure = Optional.of(e.getMessage());
+          .isEmpty()) {
+        throw new IllegalStateException(e.getMessage(), e);
       }
+      // After a hook that fails, Compose leaves the container running, and so the tests can judge.
+      complaints.add(e.getMessage());
     }
   }
 
@@ -147,10 +145,6 @@ final class ContainerReplacer {
     List<String> all = List.copyOf(complaints);
     complaints.removeAll(all);
     return all;
-  }
-
-  Optional<String> failure() {
-    return failure;
   }
 
   /** Replaces all containers of these services by running ones that only wait for commands. */

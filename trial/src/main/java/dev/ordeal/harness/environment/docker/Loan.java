@@ -37,6 +37,8 @@ record Loan(
   private static final String RULES = "dev.ordeal.rules";
   private static final Duration COMMAND_LIMIT = Duration.ofSeconds(20);
 
+  private static final Set<Long> PROGRAM_ERRORS = Set.of(126L, 127L);
+
   /** The maximum number of free addresses that {@link #start} occupies; more are not worth it. */
   private static final int MOST_OCCUPIED = 32;
 
@@ -153,6 +155,14 @@ record Loan(
     } finally {
       occupying.forEach(helpers::remove);
     }
+  }
+
+  /** Returns whether its last start has failed because its program is missing or cannot run. */
+  boolean lacksProgram() {
+    return CommandContainer.named(client, container)
+        .map(found -> found.getState().getExitCodeLong())
+        .filter(PROGRAM_ERRORS::contains)
+        .isPresent();
   }
 
   private boolean hasLowerFree(String name) {
