@@ -293,6 +293,8 @@ final class ExploreCommand implements Callable<Integer> {
     SearchPlan plan = plan(out);
     if (!plan.isOnDocker()) {
       output.limit(plan, coverage.isGiven());
+    } else if (plan.bounds().threads() > 1) {
+      output.say("note: --threads has no effect on Docker, which tries one cell at a time");
     }
     ClusterSearch.Result result = ClusterSearch.run(plan, simulator, output, () -> false);
     ExplorationProgress progress = result.trials();

@@ -289,6 +289,7 @@ class DockerSearchTests {
     assertEnds(
         explore(FIXED, "--", "npm test"), 254, "'npm test' is not on the PATH", "separate words");
     assertEnds(explore(FIXED, "--", "./no-tests.sh"), 254, "is not an executable file");
+    assertEnds(explore(FIXED, "--threads=2", "--", "./none"), 254, "--threads has no effect");
     assertThat(folder.resolve("table")).doesNotExist();
   }
 

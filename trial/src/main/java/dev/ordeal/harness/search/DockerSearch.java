@@ -94,9 +94,6 @@ final class DockerSearch {
 
   ClusterSearch.Result run() throws TrialException, IOException {
     notes.addAll(ComposeFile.parse(target.files()).notes());
-    if (plan.bounds().threads() > 1) {
-      notes.add("--threads has no effect on Docker, which tries one cell at a time");
-    }
     notes.forEach(note -> progress.say("note: " + note));
     notes.add(target.suite().orElseThrow().note());
     progress.say(target.suite().orElseThrow().note());
