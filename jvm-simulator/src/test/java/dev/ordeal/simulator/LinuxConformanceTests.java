@@ -19,6 +19,7 @@ class LinuxConformanceTests {
       List.of(
           "descriptors",
           "files",
+          "stamps",
           "transfers",
           "polls",
           "sockets",
@@ -33,7 +34,8 @@ class LinuxConformanceTests {
           "terminals",
           "machine");
 
-  static final List<String> IN_CONTAINER = List.of("files", "transfers", "specials", "users");
+  static final List<String> IN_CONTAINER =
+      List.of("files", "stamps", "transfers", "specials", "users");
 
   /** Extra hosts for machine.c, because only about one host in three gets two processors. */
   static final List<String> MORE_MACHINES = List.of("m1", "m2", "m3", "m4", "m5", "m6");

@@ -144,6 +144,11 @@ public final class FileProbe {
     show(
         "set",
         () -> List.of(file.setExecutable(true), file.setLastModified(5000), file.lastModified()));
+    show(
+        "ctime was set",
+        () ->
+            Files.getAttribute(file.toPath(), "unix:ctime")
+                .equals(Files.getLastModifiedTime(file.toPath())));
     try (FileOutputStream out = new FileOutputStream(file, true)) {
       out.write('!');
       out.getFD().sync();

@@ -147,6 +147,7 @@ class ImageJavaTests {
         .anyMatch(note -> note.contains("FileProbe ran on JDK 25"));
     assertThat(hosted.lines())
         .doesNotContain("trusted: 0")
+        .contains("ctime was set: false")
         .endsWith("exit 7, 10 744 daemon abxyzimaps")
         .containsExactlyElementsOf(run(compose, ImageJava.OWN).lines());
     try (Stream<Path> left = Files.list(both)) {

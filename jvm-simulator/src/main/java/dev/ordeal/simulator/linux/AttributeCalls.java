@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.OptionalLong;
 
 /** Calls that read or set what stat(2) shows. None shows the real file system. */
 final class AttributeCalls {
@@ -136,9 +135,7 @@ final class AttributeCalls {
         .putLong(Inode.BLOCK_BYTES)
         .putLong((file.size + SECTOR_BYTES - 1) / SECTOR_BYTES);
     for (long nanos :
-        new long[] {
-          file.readNanos.orElse(file.changedNanos), file.changedNanos, file.changedNanos
-        }) {
+        new long[] {file.stamps.accessed(), file.stamps.modified(), file.stamps.changed()}) {
       stat.putLong(Math.floorDiv(nanos, NANOS)).putLong(Math.floorMod(nanos, NANOS));
     }
     call.memory().write(address, bytes);
@@ -196,7 +193,7 @@ final class AttributeCalls {
     if (!caller.isIn(file.owner.group()) && !caller.capabilities().has(Capabilities.FSETID)) {
       file.mode &= ~Inode.S_ISGID;
     }
-    changes.watches().ofFile(file, Inotify.IN_ATTRIB);
+    changes.attributesSet(file);
     return files.isNamed(file) && file.original.isEmpty()
         ? call.run(
             Sys.FCHMODAT,
@@ -219,7 +216,7 @@ final class AttributeCalls {
     if (!file.isFolder()) {
       file.mode &= ~(Inode.S_ISUID | ((file.mode & GROUP_EXECUTES) == 0 ? 0 : Inode.S_ISGID));
     }
-    changes.watches().ofFile(file, Inotify.IN_ATTRIB);
+    changes.attributesSet(file);
     return 0;
   }
 
@@ -250,31 +247,36 @@ final class AttributeCalls {
   }
 
   private long setTimes(Call call, Inode file, ByteBuffer times) {
+    if (areBoth(times, UTIME_OMIT)) {
+      return 0;
+    }
     changes.requireWritable(file.name);
-    if (times.getLong(Long.BYTES) != UTIME_NOW
-        || times.getLong(TIME_BYTES + Long.BYTES) != UTIME_NOW) {
+    if (!areBoth(times, UTIME_NOW)) {
       call.credentials().requireOwner(file);
     } else if (!call.credentials().actsAsOwner(file)) {
       call.credentials().require(file, Credentials.WRITE);
     }
     long now = call.kernel().clocks().wall();
-    OptionalLong read = nextTime(times, now);
-    OptionalLong changed = nextTime(times, now);
-    file.readNanos = OptionalLong.of(read.orElse(file.readNanos.orElse(file.changedNanos)));
-    file.changedNanos = changed.orElse(file.changedNanos);
-    changes.watches().ofFile(file, Inotify.IN_ATTRIB);
+    long accessed = nextTime(times, file.stamps.accessed(), now);
+    long modified = nextTime(times, file.stamps.modified(), now);
+    file.stamps = new Stamps(accessed, modified, now);
+    changes.attributesSet(file);
     return 0;
   }
 
-  private static OptionalLong nextTime(ByteBuffer times, long now) {
+  private static boolean areBoth(ByteBuffer times, long nanos) {
+    return times.getLong(Long.BYTES) == nanos && times.getLong(TIME_BYTES + Long.BYTES) == nanos;
+  }
+
+  private static long nextTime(ByteBuffer times, long old, long now) {
     long seconds = times.getLong();
     long nanos = times.getLong();
     if (nanos == UTIME_OMIT || nanos == UTIME_NOW) {
-      return nanos == UTIME_OMIT ? OptionalLong.empty() : OptionalLong.of(now);
+      return nanos == UTIME_OMIT ? old : now;
     }
     if (nanos < 0 || nanos >= NANOS) {
       throw Errno.EINVAL.error();
     }
-    return OptionalLong.of(seconds * NANOS + nanos);
+    return seconds * NANOS + nanos;
   }
 }

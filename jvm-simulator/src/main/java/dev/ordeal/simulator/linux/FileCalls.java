@@ -102,6 +102,7 @@ final class FileCalls {
             paths.unlisted("memfd:" + call.memory().readText(call.arg(0))));
     file.mode = Inode.S_IFREG | 0777;
     file.links = 0;
+    file.stamps = Stamps.all(call.kernel().clocks().wall());
     file.owner = call.credentials().effective();
     call.descriptors()
         .put(

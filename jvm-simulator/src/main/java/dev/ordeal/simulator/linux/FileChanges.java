@@ -107,8 +107,8 @@ final class FileChanges {
     Inode file = files.find(name.real()).orElseThrow();
     file.mode = mode | (file.isFolder() ? name.folder().mode & Inode.S_ISGID : 0);
     file.owner = call.credentials().ownerIn(name.folder());
-    touch(file);
-    touch(name.folder());
+    file.stamps = Stamps.all(kernel.clocks().wall());
+    modified(name.folder());
     watches.created(name, file);
     return result;
   }
@@ -124,7 +124,8 @@ final class FileChanges {
         () -> run(call, Sys.LINKAT, from, to));
     files.table(to.real()).linked(file, to.real());
     watches.created(to, file);
-    touch(to.folder());
+    changed(file);
+    modified(to.folder());
   }
 
   /** Takes the flags of unlinkat(2). */
@@ -138,7 +139,8 @@ final class FileChanges {
         () -> call.run(Sys.UNLINKAT, AT_FDCWD, call.scratch(name.real().text()), flags));
     files.table(name.real()).deleted(name.real());
     watches.deleted(name);
-    touch(name.folder());
+    changed(name.existing());
+    modified(name.folder());
   }
 
   void rename(Call call, Location from, Location to) throws IOException {
@@ -160,8 +162,10 @@ final class FileChanges {
           () -> run(call, Sys.RENAMEAT, from, to));
       files.table(to.real()).renamed(from.real(), to.real());
       watches.renamed(from, to);
-      touch(from.folder());
-      touch(to.folder());
+      changed(from.existing());
+      to.inode().ifPresent(this::changed);
+      modified(from.folder());
+      modified(to.folder());
     }
   }
 
@@ -197,8 +201,20 @@ final class FileChanges {
     return Errno.check(result);
   }
 
-  private void touch(Inode file) {
-    file.changedNanos = kernel.clocks().wall();
+  // ---- times
+
+  void modified(Inode file) {
+    file.stamps = file.stamps.modifiedAt(kernel.clocks().wall());
+  }
+
+  private void changed(Inode file) {
+    file.stamps = file.stamps.changedAt(kernel.clocks().wall());
+  }
+
+  /** Follows each call that sets a mode, an owner or times, even to what they were. */
+  void attributesSet(Inode file) {
+    changed(file);
+    watches.ofFile(file, Inotify.IN_ATTRIB);
   }
 
   // ---- contents
@@ -216,7 +232,7 @@ final class FileChanges {
             realCall);
     file.reserved = size < file.size ? Math.min(file.reserved, size) : file.reserved;
     file.size = size;
-    touch(file);
+    modified(file);
     watches.ofFile(file, Inotify.IN_MODIFY);
     return result;
   }
@@ -226,7 +242,7 @@ final class FileChanges {
     boolean isFollowed = follow(file);
     long end = position + checked(realCall.getAsLong());
     file.size = Math.max(file.size, end);
-    touch(file);
+    modified(file);
     watches.ofFile(file, Inotify.IN_MODIFY);
     if (isFollowed) {
       Unsimulated.run(() -> diskOf(file.name).changes().wrote(file.key, position, end));

@@ -1,7 +1,6 @@
 package dev.ordeal.simulator.linux;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** A file, folder or link as programs see it. Only its type and size come from the real one. */
@@ -47,10 +46,7 @@ final class Inode {
   /** Up to here, fallocate(2) has reserved space. */
   long reserved;
 
-  long changedNanos;
-
-  /** The time of access, if a program has set one. */
-  OptionalLong readNanos = OptionalLong.empty();
+  Stamps stamps = Stamps.all(0);
 
   Inode(Object key, long number, RealPath name) {
     this.key = key;
@@ -65,7 +61,7 @@ final class Inode {
     copy.original = original;
     copy.size = size;
     copy.reserved = reserved;
-    copy.changedNanos = changedNanos;
+    copy.stamps = stamps;
     return copy;
   }
 

@@ -191,7 +191,7 @@ final class InodeTable {
     original.get().permissions().giveTo(file);
     file.original = Optional.of(original.get().path());
     file.size = file.isFolder() ? Inode.BLOCK_BYTES : original.get().size();
-    file.changedNanos = original.get().changedNanos().orElse(disk.times().lastChange(name));
+    file.stamps = Stamps.all(original.get().changedNanos().orElse(disk.times().lastChange(name)));
     return Optional.of(file);
   }
 
@@ -223,10 +223,11 @@ final class InodeTable {
         before
             .map(old -> file.size < old.size ? Math.min(old.reserved, file.size) : old.reserved)
             .orElse(0L);
-    file.changedNanos =
+    file.stamps =
         showsRealTime(name)
-            ? Files.getLastModifiedTime(path, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.NANOSECONDS)
-            : before.map(old -> old.changedNanos).orElse(disk.times().lastChange(key));
+            ? Stamps.all(
+                Files.getLastModifiedTime(path, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.NANOSECONDS))
+            : before.map(old -> old.stamps).orElse(Stamps.all(disk.times().lastChange(key)));
     if (name.isWritable() && !file.isFolder()) {
       // The disk has a name of its own for each file that it follows.
       file.links = (int) real.get("nlink") - (disk.changes().follows(key) ? 1 : 0);

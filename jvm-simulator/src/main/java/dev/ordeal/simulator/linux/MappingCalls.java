@@ -16,11 +16,16 @@ final class MappingCalls {
   private static final int MAP_ANONYMOUS = 0x20;
   private static final int MS_SYNC = 4;
 
-  /** Memory that is shared with a file that is open for writing. */
-  record Mapping(Inode file, long start, long end, long offset) {
+  /**
+   * Memory that is shared with a file that is open for writing.
+   *
+   * @param writes whether it was mapped for writing. The simulation does not see a write to memory,
+   *     so it moves the file's times when such memory is mapped or synced.
+   */
+  record Mapping(Inode file, long start, long end, long offset, boolean writes) {
     private Mapping within(long from, long to) {
       long first = Math.max(start, from);
-      return new Mapping(file, first, Math.min(end, to), offset + first - start);
+      return new Mapping(file, first, Math.min(end, to), offset + first - start, writes);
     }
 
     private long length() {
@@ -59,9 +64,10 @@ final class MappingCalls {
     if (!call.has(3, MAP_ANONYMOUS)
         && call.description(4) instanceof RegularFile open
         && open.writes()) {
-      add(call, new Mapping(open.inode, start, end, call.arg(5)));
+      add(call, new Mapping(open.inode, start, end, call.arg(5), call.has(2, PROT_WRITE)));
       if (call.has(2, PROT_WRITE)) {
         changes.mapped(open.inode);
+        changes.modified(open.inode);
       }
     }
     return start;
@@ -82,7 +88,10 @@ final class MappingCalls {
     old.stream()
         .findFirst()
         .ifPresent(
-            part -> add(call, new Mapping(part.file, start, start + call.arg(2), part.offset)));
+            part ->
+                add(
+                    call,
+                    new Mapping(part.file, start, start + call.arg(2), part.offset, part.writes)));
     return start;
   }
 
@@ -90,6 +99,9 @@ final class MappingCalls {
     // Without flags, the real call only checks the range.
     Errno.check(call.run(Sys.MSYNC, call.arg(0), call.arg(1), 0));
     for (Mapping part : named(call)) {
+      if (part.writes) {
+        changes.modified(part.file);
+      }
       if (call.has(2, MS_SYNC) && part.file.links > 0) {
         changes.force(part.file, part.offset, part.offset + part.length(), false);
       }

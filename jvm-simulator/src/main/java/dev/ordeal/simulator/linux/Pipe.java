@@ -24,6 +24,7 @@ final class Pipe {
   /** Creates one without a name. */
   Pipe(Kernel kernel) {
     this(kernel, Inode.withoutFile(Description.S_IFIFO, kernel.nextInodeNumber()));
+    inode.stamps = Stamps.all(kernel.clocks().wall());
   }
 
   Pipe(Kernel kernel, Inode inode) {
@@ -168,6 +169,7 @@ final class Pipe {
           byte[] part = from.gather(done, room());
           queue.add(part);
           done += part.length;
+          inode.stamps = inode.stamps.modifiedAt(kernel.clocks().wall());
           readers.forEach(End::changed);
         }
         return done;

@@ -215,6 +215,7 @@ final class RegularFile extends OpenFile {
       changes.resize(inode, end, () -> call.run(Sys.FTRUNCATE, call.arg(0), end));
     }
     inode.reserved = Math.max(inode.reserved, end);
+    changes.modified(inode);
     return 0;
   }
 }
