@@ -44,4 +44,9 @@ case ${1:-} in
     ;;
 esac
 unset COMPOSE_PROFILES
-exec $ORDEAL_COMPOSE --project-name "$COMPOSE_PROJECT_NAME" --project-directory "$ORDEAL_FOLDER" --file "${0%/*}/compose.json" "$@"
+ordeal_command=${1:-}
+set -- $ORDEAL_COMPOSE --project-name "$COMPOSE_PROJECT_NAME" --project-directory "$ORDEAL_FOLDER" --file "${0%/*}/compose.json" "$@"
+[ "$ordeal_command" = port ] || exec "$@"
+# Compose prints either address of a port, and few tests can read the one of IPv6.
+address=$("$@") || exit
+printf '%s\n' "$address" | sed 's/^\[*::1]*:/127.0.0.1:/'
