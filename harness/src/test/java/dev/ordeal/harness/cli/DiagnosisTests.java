@@ -118,8 +118,8 @@ class DiagnosisTests {
     Result result = explore("sim", "ls /nothing", "--seeds=9");
     assertThat(result.exitCode()).as("%s", result).isEqualTo(ExitCode.UNKNOWN);
     assertThat(result.out())
-        .contains("explore --on docker", "1 trial ", "The stack does not start")
-        .doesNotContain("unclear");
+        .contains("explore --on docker", "1 trial ", "cannot access '/nothing'")
+        .doesNotContain("db, kill");
     assertThat(read("explore/latest/nodes/n2/node.log")).contains("/nothing");
   }
 

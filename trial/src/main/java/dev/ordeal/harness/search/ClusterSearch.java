@@ -424,6 +424,7 @@ public final class ClusterSearch {
                     outcome.run().ifPresent(run -> warnOnce(path, run.course()));
                     progress.ran(outcome.plan());
                     recovery
+                        .filter(table -> !failedStart.excuses(outcome))
                         .flatMap(table -> table.add(path, outcome))
                         .ifPresent(
                             cell -> {
@@ -513,7 +514,10 @@ public final class ClusterSearch {
                 plan.subject(),
                 counts.connections(),
                 times.phases(),
-                recovery.flatMap(SimulatedTable::failedStart).orElse("")),
+                recovery
+                    .flatMap(SimulatedTable::failedStart)
+                    .or(failedStart::reasonOfCell)
+                    .orElse("")),
             directory);
     page.write();
     progress.saved(page);

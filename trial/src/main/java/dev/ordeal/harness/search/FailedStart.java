@@ -60,12 +60,17 @@ final class FailedStart {
         .map(Secrets::masked);
   }
 
+  /** Returns the reason if its trial was a cell of a table; the notes have that of any other. */
+  synchronized Optional<String> reasonOfCell() {
+    return reason().filter(any -> first.orElseThrow().path.kind() == SeedPath.Kind.CELL);
+  }
+
   /** Runs that trial again to keep its logs, and says where they are. */
   synchronized List<String> notes(SearchPlan plan, FailureStore store, TrialSimulator simulator)
       throws TrialException {
     List<String> notes = new ArrayList<>();
     if (first.isPresent()) {
-      if (first.get().path.kind() != SeedPath.Kind.CELL) {
+      if (reasonOfCell().isEmpty()) {
         notes.add(reason().orElseThrow());
       }
       store.store(
