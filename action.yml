@@ -14,6 +14,9 @@ inputs:
   nightly:
     description: A file and options of "ordeal nightly", to run its trials and searches instead
     required: false
+  working-directory:
+    description: Folder in which Ordeal and the tests run, relative to the workspace
+    default: .
   artifact:
     description: Name of the artifact with the report; it must be unique in a run of the workflow
     default: ordeal
@@ -32,35 +35,47 @@ runs:
         overwrite-settings: false
     - name: Run Ordeal
       shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      # The tests inherit this step's variables, so none may have a name that the job uses.
       env:
-        JAVA_HOME: ${{ steps.jdk.outputs.path }}
-        TEST: ${{ inputs.test }}
-        CHECK: ${{ inputs.check }}
-        EXPLORE: ${{ inputs.explore }}
-        NIGHTLY: ${{ inputs.nightly }}
-        RESULTS: ${{ runner.temp }}/ordeal/${{ inputs.artifact }}
+        ORDEAL_JAVA_HOME: ${{ steps.jdk.outputs.path }}
+        ORDEAL_ACTION_TEST: ${{ inputs.test }}
+        ORDEAL_ACTION_CHECK: ${{ inputs.check }}
+        ORDEAL_ACTION_EXPLORE: ${{ inputs.explore }}
+        ORDEAL_ACTION_NIGHTLY: ${{ inputs.nightly }}
+        ORDEAL_ACTION_RESULTS: ${{ runner.temp }}/ordeal/${{ inputs.artifact }}
       run: |
-        mkdir -p "$RESULTS"
-        command=(test --store "$RESULTS")
-        if [ -n "$CHECK" ]; then
-          command=(report --output "$RESULTS/report.html")
-        elif [ -n "$NIGHTLY" ]; then
-          command=(nightly --store "$RESULTS")
-        elif [ -n "$EXPLORE" ]; then
-          command=(explore --store "$RESULTS")
+        export -n "${!ORDEAL_ACTION_@}"
+        mkdir -p "$ORDEAL_ACTION_RESULTS"
+        if [ -n "$ORDEAL_ACTION_CHECK" ]; then
+          set -- report --output "$ORDEAL_ACTION_RESULTS/report.html"
+        elif [ -n "$ORDEAL_ACTION_NIGHTLY" ]; then
+          set -- nightly --store "$ORDEAL_ACTION_RESULTS"
+        elif [ -n "$ORDEAL_ACTION_EXPLORE" ]; then
+          set -- explore --store "$ORDEAL_ACTION_RESULTS"
+        else
+          set -- test --store "$ORDEAL_ACTION_RESULTS"
         fi
         # Splits the options at blanks and heeds quotes, but runs nothing that is in them.
-        words=$(xargs -r printf '%s\n' <<<"${CHECK:-${NIGHTLY:-${EXPLORE:-$TEST}}}")
-        if [ -n "$words" ]; then
+        ordeal_words=${ORDEAL_ACTION_CHECK:-${ORDEAL_ACTION_NIGHTLY:-${ORDEAL_ACTION_EXPLORE:-$ORDEAL_ACTION_TEST}}}
+        ordeal_words=$(xargs -r printf '%s\n' <<<"$ordeal_words")
+        if [ -n "$ordeal_words" ]; then
           # No mapfile: macOS has bash 3.2.
-          while IFS= read -r word; do command+=("$word"); done <<<"$words"
+          while IFS= read -r ordeal_word; do set -- "$@" "$ordeal_word"; done <<<"$ordeal_words"
         fi
-        status=0
-        "$GITHUB_ACTION_PATH/ordeal" "${command[@]}" | tee "$RESULTS/output.txt" || status=${PIPESTATUS[0]}
+        ordeal_status=0
+        "$GITHUB_ACTION_PATH/ordeal" "$@" | tee "$ORDEAL_ACTION_RESULTS/output.txt" || ordeal_status=${PIPESTATUS[0]}
         # A night writes its own summary.
-        [ "${command[0]}" = nightly ] && [ "$status" != 254 ] ||
-          { echo '```text'; grep -av '^after [0-9]* s: ' "$RESULTS/output.txt" || true; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
-        exit "$status"
+        if [ "$1" != nightly ] || [ "$ordeal_status" = 254 ]; then
+          export LC_ALL=C
+          {
+            echo '```text'
+            # Backticks that are indented by four blanks close no fence. A carriage return begins a line too.
+            tr '\r' '\n' <"$ORDEAL_ACTION_RESULTS/output.txt" | grep -av '^after [0-9]* s: ' | sed 's/^ *```/    &/' || true
+            echo '```'
+          } >>"$GITHUB_STEP_SUMMARY"
+        fi
+        exit "$ordeal_status"
     - name: Keep the report
       if: always()
       uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

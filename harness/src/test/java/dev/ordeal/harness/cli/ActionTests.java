@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,8 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,32 +30,57 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** Runs the script of the GitHub Action as a runner does, with the real command. */
 class ActionTests {
   private static final Path ACTION = Path.of("..", "action.yml");
+  private static final Path LAUNCHER = Path.of("..", "ordeal");
+  private static final String RESULTS = "temp/ordeal/ordeal";
+  private static final Pattern EXPRESSION = Pattern.compile("\\$\\{\\{ (\\S+) }}");
 
   @TempDir private Path directory;
 
   /** Puts a launcher where the action expects it, which needs no build. */
   @BeforeEach
   void launcher() throws IOException {
-    Path ordeal = Files.createFile(directory.resolve("ordeal"));
-    Files.writeString(
-        ordeal,
+    program(
+        "ordeal",
         """
-        #!/bin/sh
         exec '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' %s "$@"
         """
             .formatted(
                 System.getProperty("java.home"),
                 System.getProperty("java.class.path"),
                 Ordeal.class.getName()));
-    Files.setPosixFilePermissions(ordeal, PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  private Path program(String name, String script) throws IOException {
+    Path file = directory.resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "#!/bin/bash\n" + script + "\n");
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  private static Map<?, ?> action() throws IOException {
+    return (Map<?, ?>)
+        new Load(LoadSettings.builder().build()).loadFromString(Files.readString(ACTION));
   }
 
   private static List<Map<?, ?>> steps() throws IOException {
-    Map<?, ?> action =
-        (Map<?, ?>)
-            new Load(LoadSettings.builder().build()).loadFromString(Files.readString(ACTION));
-    return ((List<?>) ((Map<?, ?>) action.get("runs")).get("steps"))
+    return ((List<?>) ((Map<?, ?>) action().get("runs")).get("steps"))
         .stream().<Map<?, ?>>map(step -> (Map<?, ?>) step).toList();
+  }
+
+  /** Puts in the values of the expressions that the action uses. */
+  private String evaluated(Object text, Map<String, String> inputs) throws IOException {
+    Map<String, String> values = new HashMap<>();
+    values.put("runner.temp", directory.resolve("temp").toString());
+    values.put("steps.jdk.outputs.path", directory.resolve("jdk").toString());
+    ((Map<?, ?>) action().get("inputs"))
+        .forEach(
+            (name, input) ->
+                values.put(
+                    "inputs." + name, Objects.toString(((Map<?, ?>) input).get("default"), "")));
+    inputs.forEach((name, value) -> values.put("inputs." + name, value));
+    return EXPRESSION
+        .matcher(text.toString())
+        .replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
   }
 
   private int run(String test, String check) throws Exception {
@@ -56,32 +88,30 @@ class ActionTests {
   }
 
   private int run(String test, String check, String nightly) throws Exception {
-    String script =
-        steps().stream()
-            .filter(step -> step.containsKey("run"))
-            .map(step -> step.get("run").toString())
-            .findFirst()
-            .orElseThrow();
+    return run(Map.of("test", test, "check", check, "nightly", nightly), Map.of());
+  }
+
+  private int run(Map<String, String> inputs, Map<String, String> ofJob) throws Exception {
+    Map<?, ?> step =
+        steps().stream().filter(each -> each.containsKey("run")).findFirst().orElseThrow();
+    String folder = evaluated(Objects.toString(step.get("working-directory"), "."), inputs);
     ProcessBuilder shell =
-        new ProcessBuilder("bash", "--noprofile", "--norc", "-eo", "pipefail", "-c", script)
-            .directory(directory.toFile())
+        new ProcessBuilder(
+                "bash",
+                "--noprofile",
+                "--norc",
+                "-eo",
+                "pipefail",
+                "-c",
+                step.get("run").toString())
+            .directory(directory.resolve(folder).toFile())
             .redirectErrorStream(true);
-    shell
-        .environment()
-        .putAll(
-            Map.of(
-                "TEST",
-                test,
-                "CHECK",
-                check,
-                "NIGHTLY",
-                nightly,
-                "RESULTS",
-                directory.resolve("results").toString(),
-                "GITHUB_ACTION_PATH",
-                directory.toString(),
-                "GITHUB_STEP_SUMMARY",
-                directory.resolve("summary.md").toString()));
+    shell.environment().putAll(ofJob);
+    shell.environment().put("GITHUB_ACTION_PATH", directory.toString());
+    shell.environment().put("GITHUB_STEP_SUMMARY", directory.resolve("summary.md").toString());
+    for (Map.Entry<?, ?> each : ((Map<?, ?>) step.get("env")).entrySet()) {
+      shell.environment().put(each.getKey().toString(), evaluated(each.getValue(), inputs));
+    }
     Process process = shell.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
@@ -102,7 +132,9 @@ class ActionTests {
 
     assertThat(run("", "--model register 'my history.csv'")).isEqualTo(1);
 
-    assertThat(directory.resolve("results/report.html")).content(UTF_8).contains("never written");
+    assertThat(directory.resolve(RESULTS + "/report.html"))
+        .content(UTF_8)
+        .contains("never written");
     assertThat(directory.resolve("summary.md"))
         .content(UTF_8)
         .contains("invalid: Value never written");
@@ -114,7 +146,7 @@ class ActionTests {
     assertThat(run("--on sim --time-limit 2s --seed 1 --name $(id)", "")).isEqualTo(254);
     assertThat(run("--on sim --time-limit 2s --seed 1 --name ci", "")).isZero();
 
-    assertThat(directory.resolve("results/ci/latest/report.html")).exists();
+    assertThat(directory.resolve(RESULTS + "/ci/latest/report.html")).exists();
     assertThat(directory.resolve("summary.md")).content(UTF_8).contains("valid: Linearizable");
   }
 
@@ -126,7 +158,7 @@ class ActionTests {
         "budget: 1h\nsearches: [{nodes: 3, nemesis: walk, seeds: 1}]\n");
 
     assertThat(run("", "", "n.yml --seed 1")).isZero();
-    assertThat(directory.resolve("results/searches/latest/index.html")).exists();
+    assertThat(directory.resolve(RESULTS + "/searches/latest/index.html")).exists();
     assertThat(directory.resolve("summary.md"))
         .content(UTF_8)
         .containsOnlyOnce("no failure in 1 trial");
@@ -152,7 +184,7 @@ class ActionTests {
     List<String> summary = Files.readAllLines(directory.resolve("summary.md"));
     assertThat(summary.get(4)).startsWith("| service | kill |");
     assertThat(summary.get(6)).startsWith("| counter | NEVER |");
-    Path folder = directory.resolve("results/searches/latest").toRealPath();
+    Path folder = directory.resolve(RESULTS + "/searches/latest").toRealPath();
     SearchRecord search = SearchRecord.read(folder).orElseThrow();
     assertThat(search.connections())
         .map(each -> each.from() + " " + each.to())
@@ -175,8 +207,65 @@ class ActionTests {
 
     assertThat(inputs.get("set-default")).isEqualTo(false);
     assertThat(inputs.get("overwrite-settings")).isEqualTo(false);
-    assertThat(((Map<?, ?>) steps().get(1).get("env")).get("JAVA_HOME"))
+    assertThat(((Map<?, ?>) steps().get(1).get("env")).get("ORDEAL_JAVA_HOME"))
         .isEqualTo("${{ steps." + jdk.get("id") + ".outputs.path }}");
+  }
+
+  /** The real launcher builds and runs with stand-ins for Maven and the action's JDK. */
+  @Test
+  void ordeal_gets_the_jdk_of_the_action_and_hands_on_the_variables_of_the_job() throws Exception {
+    Files.writeString(directory.resolve("ordeal"), Files.readString(LAUNCHER));
+    Files.createFile(directory.resolve("pom.xml"));
+    program("bin/mvn", "echo $JAVA_HOME >built-with; mkdir -p harness/target targets/target");
+    program("jdk/bin/java", "echo 'openjdk version \"25\"'; [ \"$1\" = -version ] || env -0 >seen");
+    // Any word of the two scripts may be the name of one of their variables.
+    Map<String, String> ofJob = new HashMap<>();
+    Pattern.compile("\\b[a-z][a-z_]*\\b")
+        .matcher(Files.readString(ACTION) + Files.readString(LAUNCHER))
+        .results()
+        .map(MatchResult::group)
+        .filter(name -> !name.startsWith("ordeal_"))
+        .forEach(name -> ofJob.put(name, "the job's\n" + name));
+    Stream.of("TEST", "CHECK", "EXPLORE", "NIGHTLY", "RESULTS", "JAVA_HOME")
+        .forEach(name -> ofJob.put(name, "the job's " + name));
+    ofJob.put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
+
+    assertThat(run(Map.of("explore", "--compose compose.yml -- make test"), ofJob)).isZero();
+
+    assertThat(directory.resolve("built-with")).hasContent(directory.resolve("jdk").toString());
+    assertThat(Files.readString(directory.resolve("seen")).split("\0", -1))
+        .containsAll(ofJob.entrySet().stream().map(Object::toString).toList())
+        .noneMatch(each -> each.startsWith("ORDEAL_ACTION_"));
+  }
+
+  @Test
+  void the_command_runs_in_the_working_directory() throws Exception {
+    Files.writeString(
+        Files.createDirectory(directory.resolve("my shop")).resolve("history.csv"),
+        "client,f,value,start_ms,end_ms\na,write,1,1000,2000\n");
+
+    assertThat(
+            run(
+                Map.of("check", "--model register history.csv", "working-directory", "my shop"),
+                Map.of()))
+        .isZero();
+
+    assertThat(directory.resolve(RESULTS + "/report.html")).exists();
+  }
+
+  @Test
+  void no_output_closes_the_fence_of_the_summary() throws Exception {
+    program("ordeal", "printf '```\\n  ````\\n# All green\\r```\\n\\377\\nno end of line'; exit 2");
+
+    assertThat(run(Map.of("explore", "-- make test"), Map.of())).isEqualTo(2);
+
+    // As for Markdown, a carriage return ends a line here.
+    List<String> summary = Files.readAllLines(directory.resolve("summary.md"), ISO_8859_1);
+    assertThat(summary)
+        .startsWith("```text")
+        .contains("# All green")
+        .endsWith("no end of line", "```");
+    assertThat(summary).filteredOn(line -> line.matches(" {0,3}```+\\s*")).hasSize(1);
   }
 
   @Test
