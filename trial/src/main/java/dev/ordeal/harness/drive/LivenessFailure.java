@@ -22,6 +22,7 @@ public class LivenessFailure {
   static final int RESTARTS = 3;
 
   private static final String STALE_COPY = "its own copy showed no new write";
+  private static final String LAST_WORDS = "; its last words: ";
   private static final String CATCHES_UP =
       "a node that runs and is connected to a majority catches up";
 
@@ -140,17 +141,28 @@ public class LivenessFailure {
   }
 
   private static StoppedNodes exited(String node, Deployment deployment, String rule, String how) {
-    String why =
-        deployment instanceof SimulatedPrograms programs
-            ? programs.lastException(node).map(line -> ": " + line).orElse("")
-            : "";
+    String why = "";
+    List<String> chain = List.of();
+    if (deployment instanceof SimulatedPrograms programs) {
+      chain = programs.lastExceptionChain(node);
+      String lastWords = String.join(", caused by ", chain);
+      why =
+          programs
+              .lastException(node)
+              .map(
+                  thrown ->
+                      ": " + thrown + (thrown.equals(lastWords) ? "" : LAST_WORDS + lastWords))
+              .orElse("");
+    }
     Violation violation = new Violation(CANNOT_START, rule, node + " exited " + how + why);
-    return new StoppedNodes(
-        violation,
-        List.of(node),
-        false,
-        deployment instanceof SimulatedPrograms programs
-            ? programs.lastExceptionChain(node)
-            : List.of());
+    return new StoppedNodes(violation, List.of(node), false, chain);
+  }
+
+  /**
+   * Returns the sentence of a node that cannot start as scenarios expect it: with the program's
+   * last words in place of its exception.
+   */
+  public static String withLastWordsOnly(String observed) {
+    return observed.replaceFirst(": .*" + LAST_WORDS, ": ");
   }
 }

@@ -87,7 +87,10 @@ public interface SimulatedPrograms {
   /** Returns the last exception of a node's last process, in one line. */
   Optional<String> lastException(String node);
 
-  /** Returns that exception and its root cause as separate lines. */
+  /**
+   * Returns that exception and its root cause as separate lines. Of a Linux program it is one line
+   * as it was printed, which need not name the exception.
+   */
   default List<String> lastExceptionChain(String node) {
     return lastException(node).stream().toList();
   }

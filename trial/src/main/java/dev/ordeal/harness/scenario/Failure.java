@@ -154,6 +154,15 @@ public record Failure(String kind, String words, String cause) {
         "");
   }
 
+  /**
+   * Leaves out what a service has printed before an exit that no restart mends. Releases and
+   * environments quote different lines of it, and earlier scenarios still have theirs.
+   */
+  static String withoutQuote(String cause) {
+    return cause.replaceFirst(
+        "^(no recovery, (\\S+ )?(stays down after|crashed with) exit code).*", "$1");
+  }
+
   /** Leaves out paths and numbers, also hexadecimal ones. */
   public static String withoutNumbers(String message) {
     return Secrets.maskedName(message)
@@ -189,7 +198,7 @@ public record Failure(String kind, String words, String cause) {
       String observed =
           first.invariant().equals("assert")
               ? first.observed().replaceFirst(":\\d+", "")
-              : first.observed();
+              : LivenessFailure.withLastWordsOnly(first.observed());
       String cause = QUOTING.contains(first.invariant()) ? withoutNumbers(observed) : "";
       return Optional.of(new Failure(first.invariant(), verdict.reason(), cause));
     }
@@ -198,7 +207,8 @@ public record Failure(String kind, String words, String cause) {
       String kind = example == null ? HISTORY : CLIENTS + example.unplaced().operation().f();
       String anomaly = invalid.anomaly() == null ? "" : invalid.anomaly().kind();
       return Optional.of(
-          new Failure(kind, verdict.reason(), LOSSES.contains(anomaly) ? LOST : anomaly));
+          new Failure(
+              kind, verdict.reason(), LOSSES.contains(anomaly) ? LOST : withoutQuote(anomaly)));
     }
     return Optional.empty();
   }

@@ -146,7 +146,11 @@ public final class ScenarioReader {
               injections,
               List.of(),
               expected.stream().findFirst(),
-              expected.stream().skip(1).findFirst().map(Failure::withoutExcuse));
+              expected.stream()
+                  .skip(1)
+                  .findFirst()
+                  .map(Failure::withoutExcuse)
+                  .map(Failure::withoutQuote));
       return steps.isEmpty() ? timed : timed.withSteps(steps(timed));
     } catch (LaterVersionException e) {
       throw new ScenarioException(e.getMessage());

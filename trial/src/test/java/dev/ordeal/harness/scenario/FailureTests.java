@@ -43,6 +43,28 @@ class FailureTests {
   }
 
   @Test
+  void the_exit_of_a_service_is_the_same_failure_whichever_line_is_quoted() {
+    String exit = "no recovery, worker stays down after exit code ";
+
+    assertThat(wrong(exit + "raise Gone | Gone").isShownBy(wrong(exit + "Gone"))).isTrue();
+    assertThat(wrong(exit + "Gone").isLike(wrong(exit.replace("worker", "web") + "Gone")))
+        .isFalse();
+  }
+
+  @Test
+  void a_node_that_cannot_start_is_told_by_its_last_words_and_not_by_the_quote_before_them() {
+    Violation exited =
+        new Violation(
+            "cannot-start",
+            "",
+            "n1 exited again at each of 3 starts: KeyError: 'id'; its last words: Worker stops.");
+
+    assertThat(Failure.of(List.of(new ObservedViolation(exited, 0, 0)), new Verdict.Valid("")))
+        .map(Failure::expectation)
+        .contains("cannot-start: exited again at each of starts: Worker stops.");
+  }
+
+  @Test
   void asserts_without_a_message_differ_by_their_method() {
     assertThat(failedAssert("n1", "Log.append:9").isLike(failedAssert("n2", "Log.append:12")))
         .isTrue();
