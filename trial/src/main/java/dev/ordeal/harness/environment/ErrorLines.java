@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment;
 
 import dev.ordeal.report.secret.Secrets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,8 +18,11 @@ public final class ErrorLines {
   private static final int LAST = 3;
   private static final int CHARS = 300;
 
+  /** A runtime and the programs around it may print so many lines after the fatal exception. */
+  private static final int FAREWELL = 10;
+
   /** A longer line is data, and costly to mask. */
-  private static final int LONGEST = 20_000;
+  static final int LONGEST = 20_000;
 
   private static final Pattern ERROR =
       Pattern.compile(
@@ -29,6 +33,9 @@ public final class ErrorLines {
   private static final Pattern FRAME =
       Pattern.compile(
           "^(at |#\\d+ |File \"|throw |raise |from \\S+:\\d|\\.\\.\\. \\d+ |Emitted |Traceback |(code|errno): |=+ |\\d+ (failed|error)|FAILED \\()");
+  private static final Pattern JAVA_FRAME =
+      Pattern.compile("\\s+(at .*|\\.\\.\\. \\d+ (more|common frames omitted))\\s*");
+  private static final Pattern FATAL = Pattern.compile("(?i)\\b(fatal|panic|emerg)\\b");
   private static final Pattern JSON_MESSAGE =
       Pattern.compile("\"(?:level|msg|message|error|err)\": ?\"((?:[^\"\\\\]++|\\\\.)*+)\"");
   private static final Pattern BINARY = Pattern.compile("[\\x00-\\x08\\uFFFD]");
@@ -49,39 +56,82 @@ public final class ErrorLines {
               .map(each -> each.group(1))
               .collect(Collectors.joining(": "));
     }
-    return text.isEmpty()
-        ? Optional.empty()
-        : Optional.of(text.length() > CHARS ? text.substring(0, CHARS) + "…" : text);
+    return text.isEmpty() ? Optional.empty() : Optional.of(shortened(text));
   }
 
-  public static boolean isError(String line) {
+  static String shortened(String text) {
+    return text.length() > CHARS ? text.substring(0, CHARS) + "…" : text;
+  }
+
+  private static boolean isError(String line) {
     return line.length() <= LONGEST
         && ERROR.matcher(line).find()
         && !FRAME.matcher(line.strip()).find();
-  }
-
-  private static List<String> lines(String output) {
-    return output.lines().flatMap(line -> quoted(line).stream()).toList();
   }
 
   private static List<String> last(int count, List<String> lines) {
     return lines.subList(Math.max(0, lines.size() - count), lines.size());
   }
 
-  /** Returns the first lines that tell of an error, or else the last ones. */
-  public static List<String> of(String output) {
-    List<String> lines = lines(output);
-    List<String> errors =
-        lines.stream().filter(ErrorLines::isError).distinct().limit(MOST).toList();
-    return errors.isEmpty() ? last(MOST, lines) : errors;
+  private static List<String> allQuoted(List<String> lines) {
+    return lines.stream().flatMap(line -> quoted(line).stream()).toList();
   }
 
   /**
-   * Returns all of a short output; of a longer one the last exception, or else the last error, or
-   * else the end.
+   * Returns the entries of a log that tell of an error. A traceback is one entry, which also stands
+   * for the line that announces it.
+   */
+  public static List<Containers.LogEntry> errorsIn(List<Containers.LogEntry> log) {
+    List<Containers.LogEntry> errors = new ArrayList<>();
+    int free = 0;
+    for (Traceback each : Tracebacks.in(log.stream().map(Containers.LogEntry::text).toList())) {
+      Optional<String> quote = each.quote();
+      int heading = quote.isPresent() ? each.from() - 1 : each.from();
+      errors.addAll(plainErrors(log.subList(free, Math.max(free, heading))));
+      long nanos = log.get(each.from()).nanos();
+      quote.ifPresent(text -> errors.add(new Containers.LogEntry(nanos, text)));
+      free = each.to();
+    }
+    errors.addAll(plainErrors(log.subList(free, log.size())));
+    return errors;
+  }
+
+  private static List<Containers.LogEntry> plainErrors(List<Containers.LogEntry> log) {
+    return log.stream()
+        .filter(each -> isError(each.text()))
+        .flatMap(
+            each ->
+                quoted(each.text())
+                    .map(text -> new Containers.LogEntry(each.nanos(), text))
+                    .stream())
+        .toList();
+  }
+
+  /** Returns the first exceptions, or else the first errors, or else the last lines. */
+  public static List<String> of(String output) {
+    List<String> printed = output.lines().toList();
+    List<String> thrown =
+        Tracebacks.in(printed).stream().flatMap(each -> each.quote().stream()).toList();
+    List<String> lines = allQuoted(printed);
+    List<String> errors =
+        thrown.isEmpty() ? lines.stream().filter(ErrorLines::isError).toList() : thrown;
+    return errors.isEmpty() ? last(MOST, lines) : errors.stream().distinct().limit(MOST).toList();
+  }
+
+  /**
+   * Returns the exception of the last traceback, unless something fatal came long after it. Else
+   * returns all of a short output, and of a longer one the last error, or else the end.
    */
   public static Optional<String> cause(String output) {
-    List<String> lines = lines(output);
+    List<String> printed = output.lines().toList();
+    Optional<Traceback> last = lastTraceback(printed);
+    List<String> rest = printed.subList(last.map(Traceback::to).orElse(0), printed.size());
+    return last.filter(any -> isFarewell(rest) || rest.stream().noneMatch(FATAL.asPredicate()))
+        .flatMap(Traceback::quote)
+        .or(() -> plainCause(allQuoted(rest)));
+  }
+
+  private static Optional<String> plainCause(List<String> lines) {
     List<String> errors = lines.stream().filter(ErrorLines::isError).toList();
     List<String> thrown = errors.stream().filter(THROWN.asPredicate()).toList();
     List<String> chosen =
@@ -89,6 +139,37 @@ public final class ErrorLines {
             ? last(LAST, lines)
             : last(1, thrown.isEmpty() ? errors : thrown);
     return chosen.isEmpty() ? Optional.empty() : Optional.of(String.join(" | ", chosen));
+  }
+
+  /** Returns the exception with which an output ends. */
+  public static Optional<String> finalException(List<String> output) {
+    return lastTraceback(output)
+        .filter(last -> isFarewell(output.subList(last.to(), output.size())))
+        .flatMap(Traceback::quote);
+  }
+
+  /** Returns that exception, or else the last line that is no frame. That line may hold secrets. */
+  public static Optional<String> lastWords(List<String> output) {
+    List<String> lines = output.stream().filter(line -> !line.isBlank()).toList();
+    return finalException(output)
+        .or(
+            () ->
+                lines.stream()
+                    .filter(JAVA_FRAME.asMatchPredicate().negate())
+                    .reduce((earlier, later) -> later))
+        .or(() -> lines.stream().findFirst())
+        .map(String::strip);
+  }
+
+  private static boolean isFarewell(List<String> rest) {
+    return rest.stream().filter(line -> !line.isBlank()).count() <= FAREWELL;
+  }
+
+  private static Optional<Traceback> lastTraceback(List<String> output) {
+    return Tracebacks.in(output).stream()
+        .filter(each -> !each.thrown().isEmpty())
+        .reduce((earlier, later) -> later)
+        .filter(last -> last.quote().isPresent());
   }
 
   /** Returns the end of an output, by which stored scenarios tell failures apart. */

@@ -19,8 +19,8 @@ final class NewErrors {
   /** Returns the first of them and the most frequent one, each with its count. */
   static List<String> in(List<Containers.LogEntry> log, long fromNanos, long toNanos) {
     Map<String, List<Containers.LogEntry>> alike =
-        log.stream()
-            .filter(each -> each.nanos() <= toNanos && ErrorLines.isError(each.text()))
+        ErrorLines.errorsIn(log).stream()
+            .filter(each -> each.nanos() <= toNanos)
             .sorted(Comparator.comparingLong(Containers.LogEntry::nanos))
             .collect(
                 Collectors.groupingBy(
@@ -34,13 +34,9 @@ final class NewErrors {
             fresh.stream().limit(1),
             fresh.stream().max(Comparator.comparingInt(List::size)).stream())
         .distinct()
-        .flatMap(
+        .map(
             same ->
-                ErrorLines.quoted(same.get(0).text())
-                    .map(
-                        text ->
-                            "%s (%s%s)".formatted(text, often(same, fromNanos, toNanos), before))
-                    .stream())
+                "%s (%s%s)".formatted(same.get(0).text(), often(same, fromNanos, toNanos), before))
         .toList();
   }
 

@@ -14,13 +14,22 @@ class ErrorLinesTests {
       strings = {
         "node:events:491~      throw er; // Unhandled 'error' event~      ^~>Error: Connection is closed.~    at close (x.js:1)~Emitted 'error' event on Client instance at:~  code: 'ECONNRESET'~}~Node.js v18",
         "Traceback (most recent call last):~  File \"a.py\", line 1~    raise ConnectionError(e)~>redis.ConnectionError: refused~=== 1 failed, 3 passed ===",
-        "java.lang.IllegalStateException: no start~\tat A.b(A.java:1)~>Caused by: java.net.BindException: in use~\tat A.c(A.java:2)~\t... 10 more~SLF4J: Failed to load class",
-        ">PHP Fatal error: Uncaught mysqli_sql_exception: gone~Stack trace:~#0 /a.php(1): error()~#21 {main}~  thrown in /a.php on line 3",
+        "PHP Fatal error: Uncaught >mysqli_sql_exception: gone~Stack trace:~#0 /a.php(1): error()~#21 {main}~  thrown in /a.php on line 3",
         ">panic: assignment to entry in nil map~goroutine 1 [running]:~main.main()~\t/a.go:5~exit status 2"
       })
   void the_cause_is_quoted_and_not_the_end(String marked) {
     assertThat(ErrorLines.cause(marked.replace(">", "").replace('~', '\n')))
         .contains(marked.replaceAll(".*>|~.*", ""));
+  }
+
+  @Test
+  void an_exception_is_quoted_with_its_root_cause_and_not_a_later_error() {
+    String output =
+        "java.lang.IllegalStateException: no start~\tat A.b(A.java:1)~Caused by: java.net.BindException: in use~\tat A.c(A.java:2)~\t... 10 more~SLF4J: Failed to load class";
+
+    assertThat(ErrorLines.cause(output.replace('~', '\n')))
+        .contains(
+            "java.lang.IllegalStateException: no start, caused by java.net.BindException: in use");
   }
 
   @Test

@@ -74,6 +74,17 @@ class EvidenceTests {
   }
 
   @Test
+  void a_logged_traceback_counts_as_its_exception() throws IOException {
+    List<LogEntry> log =
+        Files.readAllLines(Path.of("src/test/resources/tracebacks/flask.txt")).stream()
+            .map(line -> new LogEntry(90, line))
+            .toList();
+    assertThat(NewErrors.in(log, 10, 100))
+        .containsExactly(
+            "ConnectionRefusedError: [Errno 111] Connection refused (2 times, never before the fault)");
+  }
+
+  @Test
   void only_a_request_from_outside_that_was_surely_under_way_counts_as_dropped() {
     GracefulStops stops = new GracefulStops(10);
     stops.began("n1", 100);

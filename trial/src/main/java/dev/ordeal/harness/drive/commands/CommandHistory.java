@@ -1,6 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.Recorder;
+import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.Violation;
@@ -45,7 +46,7 @@ final class CommandHistory {
                 begun.command.name(),
                 begun.command.container(),
                 code,
-                shown.isEmpty() ? "" : ": " + shown.substring(shown.lastIndexOf('\n') + 1));
+                ErrorLines.lastWords(shown.lines().toList()).map(": "::concat).orElse(""));
     end(
         begun,
         code == 0 ? EventType.OK : EventType.FAIL,

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
@@ -41,12 +42,13 @@ final class HealthMonitor {
     return health;
   }
 
-  /** Returns the last line that the last check has printed. */
+  /** Returns the last words of the last check. */
   Optional<String> lastLine() {
-    return last.stream()
-        .flatMap(run -> Stream.of(run.output(), run.errors()))
-        .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).strip().lines())
-        .reduce((earlier, later) -> later);
+    return ErrorLines.lastWords(
+        last.stream()
+            .flatMap(run -> Stream.of(run.output(), run.errors()))
+            .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).lines())
+            .toList());
   }
 
   void stop() {

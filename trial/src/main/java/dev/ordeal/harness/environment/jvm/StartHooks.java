@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
@@ -43,10 +44,8 @@ final class StartHooks {
       return;
     }
     Optional<String> lastLine =
-        new String(hook.transcript(), StandardCharsets.UTF_8)
-            .strip()
-            .lines()
-            .reduce((earlier, later) -> later);
+        ErrorLines.lastWords(
+            new String(hook.transcript(), StandardCharsets.UTF_8).lines().toList());
     failure =
         Optional.of(
             "a post_start command of %s ended with exit code %s%s"

@@ -17,7 +17,9 @@ class LastLineTests {
             "\t... 4 more\r",
             "");
 
-    assertThat(LastLine.of(output)).isEqualTo("Caused by: java.io.IOException: no epoch");
+    assertThat(LastLine.of(output))
+        .isEqualTo(
+            "java.lang.IllegalStateException: cannot start, caused by java.io.IOException: no epoch");
   }
 
   @Test
