@@ -452,6 +452,10 @@ public final class Host {
         : process.lastException().chain();
   }
 
+  List<String> linesBeforeErrorExit() {
+    return kernel == null ? List.of() : kernel.linesBeforeErrorExit();
+  }
+
   /** Describes the last system calls that failed in its Linux program; empty for a Java program. */
   public List<String> failedCalls() {
     return kernel == null ? List.of() : kernel.failedCalls();

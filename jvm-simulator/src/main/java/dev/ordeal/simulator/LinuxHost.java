@@ -82,6 +82,11 @@ public record LinuxHost(Host host) {
     host.hosted().run(process, program, refused);
   }
 
+  /** Returns the last lines of its last program, if that has exited with an error. */
+  public List<String> linesBeforeErrorExit() {
+    return host.linesBeforeErrorExit();
+  }
+
   /** Writes what its programs have printed to their log. Call it between steps. */
   public void saveLog() {
     host.saveLog();

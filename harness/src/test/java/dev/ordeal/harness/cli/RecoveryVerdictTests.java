@@ -103,6 +103,31 @@ class RecoveryVerdictTests {
     assertThat(result.exitCode()).isEqualTo(exitCode);
   }
 
+  @Test
+  void a_crash_is_quoted_by_its_exception_and_matches_a_scenario_that_quotes_another_line()
+      throws IOException {
+    Path printed = Path.of("../trial/src/test/resources/tracebacks/gunicorn-boot.txt").toRealPath();
+    String worker =
+        "worker: {image: 'debian:bookworm-slim', volumes: ['%s:/printed:ro'], command: [sh, -c, 'mkdir /once && exec sleep 9999; cat /printed; exit 3']}"
+            .formatted(printed);
+    String steps =
+        """
+        expect no recovery, worker stays down after exit code [INFO] Reason: Worker failed to boot.
+        wait 3s
+        kill worker
+        """;
+    Path file =
+        Files.writeString(
+            folder.resolve("earlier.scenario"),
+            "stack compose=\"%s\" tests=\"tests\" recovery-limit=\"4s\"\n%s"
+                .formatted(files(worker), steps));
+
+    Result result = Result.of("replay", file.toString(), "--store=" + folder);
+
+    assertThat(result.out() + result.err())
+        .contains("exit code 3: ConnectionRefusedError: [Errno 111]", "failed as expected");
+  }
+
   static Stream<Arguments> searches() {
     String kills = "--nemesis=kill --seeds=4";
     return Stream.of(

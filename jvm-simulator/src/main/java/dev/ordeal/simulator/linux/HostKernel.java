@@ -82,6 +82,7 @@ public final class HostKernel extends Kernel {
   private Optional<JavaProcess.Listener> onJava = Optional.empty();
   private boolean closed;
   private String failure;
+  private List<String> beforeErrorExit = List.of();
 
   private boolean terminated;
   private long firstCallNanos = Long.MAX_VALUE;
@@ -453,6 +454,7 @@ public final class HostKernel extends Kernel {
               + output.crash().map(line -> ": " + line).orElse("");
     } else if (isFirst && status.shellCode() != 0 && failure == null) {
       failure = output.lastWords().orElse(null);
+      beforeErrorExit = output.tail();
     }
     boolean givesUp = isFirst && status.shellCode() != 0 && !terminated && beforeFailure.isEmpty();
     if (status.isCrash() || output.panic(status).isPresent() || givesUp) {
@@ -523,6 +525,11 @@ public final class HostKernel extends Kernel {
   /** Returns the panic, fatal signal or last error with which the program has ended by itself. */
   public Optional<String> failure() {
     return Optional.ofNullable(failure);
+  }
+
+  /** Returns the last lines of a program that has exited with an error, and has not been killed. */
+  public List<String> linesBeforeErrorExit() {
+    return beforeErrorExit;
   }
 
   /** Returns the system call in which each thread stands. */

@@ -41,10 +41,13 @@ final class ProgramOutput {
   private static final int RUST_PANIC = 101;
   private static final int RECENT_LINES = 5;
   private static final int LONGEST_MESSAGE = 400;
+  private static final int TAIL_LINES = 300;
+  private static final int LONGEST_IN_TAIL = 20_000;
 
   private final PrintStream log;
   private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
   private final Deque<String> recent = new ArrayDeque<>();
+  private final Deque<String> tail = new ArrayDeque<>();
   private String crash;
   private Optional<String> thrown = Optional.empty();
 
@@ -67,6 +70,10 @@ final class ProgramOutput {
   }
 
   private void read(String printed) {
+    if (tail.size() == TAIL_LINES) {
+      tail.removeFirst();
+    }
+    tail.add(printed.length() > LONGEST_IN_TAIL ? "" : printed);
     String line = printed.strip();
     if (line.isEmpty()
         || JAVA_FRAME.matcher(printed).lookingAt()
@@ -108,7 +115,14 @@ final class ProgramOutput {
                 });
   }
 
-  /** Returns the line that best explains an exit with an error. */
+  List<String> tail() {
+    return List.copyOf(tail);
+  }
+
+  /**
+   * Returns the line that best explains an exit with an error. Stored scenarios tell failures apart
+   * by it, so the choice must stay as it is.
+   */
   Optional<String> lastWords() {
     return crash()
         .or(

@@ -14,6 +14,7 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
@@ -238,6 +239,34 @@ class CommandRunnerTests {
         scenario(Path.of(cases + "," + override), faults + "; wait 1s; run client t/anytime_pass");
 
     assertThat(words(ScenarioTrial.run(scenario, simulator).verdict())).matches(verdict);
+  }
+
+  @Test
+  void a_service_that_stays_down_is_quoted_by_its_exception_and_matches_its_earlier_scenarios()
+      throws Exception {
+    Path printed = Path.of("../trial/src/test/resources/tracebacks/gunicorn-boot.txt").toRealPath();
+    Path override =
+        Files.writeString(
+            folder.resolve("traceback.yml"),
+            """
+            services:
+              db:
+                volumes: ['%s:/printed:ro']
+                command: [sh, -c, 'mkdir /lock && sleep infinity; cat /printed; exit 3']
+            """
+                .formatted(printed));
+    Scenario scenario =
+        scenario(
+            Path.of(cases + "," + override),
+            "kill n1; back n1; wait 1s; run client t/anytime_pass");
+
+    Failure failure = Failure.of(ScenarioTrial.run(scenario, simulator)).orElseThrow();
+
+    assertThat(failure.words())
+        .contains("down: ConnectionRefusedError: [Errno 111] Connection refused");
+    assertThat(failure.cause())
+        .isEqualTo(
+            "exited by itself, and its restart policy leaves it down: [INFO] Reason: Worker failed to boot.");
   }
 
   @Test

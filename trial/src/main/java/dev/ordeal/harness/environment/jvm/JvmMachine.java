@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.jvm;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.machine.Machine;
@@ -211,7 +212,9 @@ final class JvmMachine implements Machine {
 
   /** Returns the last exception of the present or last process, in one line. */
   Optional<String> lastException() {
-    return host.lastException().map(this::withoutWorkFolder);
+    return ErrorLines.finalException(new LinuxHost(host).linesBeforeErrorExit())
+        .or(host::lastException)
+        .map(this::withoutWorkFolder);
   }
 
   List<String> lastExceptionChain() {
