@@ -65,9 +65,14 @@ runs:
         fi
         ordeal_status=0
         "$GITHUB_ACTION_PATH/ordeal" "$@" | tee "$ORDEAL_ACTION_RESULTS/output.txt" || ordeal_status=${PIPESTATUS[0]}
+        export LC_ALL=C
+        if [ "$1" = explore ]; then
+          # The commands that a search prints end with those of the host, which may hold a password.
+          ordeal_output=$(sed -E 's/( --on docker( --share [^ ]+)?) --(set)? .*/\1 -- COMMAND/' "$ORDEAL_ACTION_RESULTS/output.txt")
+          printf '%s\n' "$ordeal_output" >"$ORDEAL_ACTION_RESULTS/output.txt"
+        fi
         # A night writes its own summary.
         if [ "$1" != nightly ] || [ "$ordeal_status" = 254 ]; then
-          export LC_ALL=C
           {
             echo '```text'
             # Backticks that are indented by four blanks close no fence. A carriage return begins a line too.

@@ -269,6 +269,22 @@ class ActionTests {
   }
 
   @Test
+  void neither_the_summary_nor_the_artifact_has_the_command_of_the_tests() throws Exception {
+    String other = "again: ordeal explore --on docker --compose c.yml";
+    program(
+        "ordeal",
+        "echo 'next: ordeal recheck a --on docker -- ./test madeUpPhrase'; echo " + other);
+
+    run(Map.of("explore", "-- ./test madeUpPhrase"), Map.of());
+
+    for (String file : List.of("summary.md", RESULTS + "/output.txt")) {
+      assertThat(Files.readString(directory.resolve(file)))
+          .contains("recheck a --on docker -- COMMAND", other)
+          .doesNotContain("madeUpPhrase");
+    }
+  }
+
+  @Test
   void it_runs_on_the_jdk_that_simulations_need() throws Exception {
     assertThat(((Map<?, ?>) steps().get(0).get("with")).get("java-version")).isEqualTo(25);
   }
