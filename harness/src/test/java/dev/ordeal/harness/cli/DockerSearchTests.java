@@ -360,10 +360,18 @@ class DockerSearchTests {
 
   @Test
   @Tag("nightly")
-  void tests_that_only_enter_containers_are_unable_to_fail() {
+  void tests_that_only_enter_containers_are_unable_to_fail() throws IOException {
+    String services =
+        """
+  services:
+    counter: {read_only: true, user: nobody, healthcheck: {test: 'true', interval: 1s}}
+    web: {depends_on: {counter: {condition: service_healthy}}}
+    beside: {image: 'debian:bookworm-slim', command: sleep 999, init: true, network_mode: 'service:web'}
+  """;
+
     assertEnds(
         explore(
-            FIXED,
+            with(FIXED, services),
             "--nemesis=action:restart",
             "--seeds=1",
             "--",
@@ -419,7 +427,7 @@ class DockerSearchTests {
     web:
       configs: [{source: app, target: /app.conf}]
       secrets: [home]
-      post_start: [{command: [touch, /hook]}]
+      post_start: [{command: [touch, /run/hook]}]
   configs: {app: {content: blue}}
   secrets: {home: {environment: HOME}}
   """);
@@ -430,9 +438,11 @@ class DockerSearchTests {
             "--services=web",
             "--nemesis=action:restart",
             "--shard=2/3",
-            "--set=tests=web: ls /app.conf /run/secrets/home /hook && bash /app/smoke.sh");
+            "--set=tests=web: ls /app.conf /run/secrets/home /run/hook && bash /app/smoke.sh");
 
     assertEnds(result, 0, "web, replace: ");
+    assertThat(Files.readString(folder.resolve("table/latest/report.html")))
+        .doesNotContain("on no volume");
   }
 
   @Test

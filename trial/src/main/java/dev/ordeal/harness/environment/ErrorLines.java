@@ -18,7 +18,7 @@ public final class ErrorLines {
   private static final int LAST = 3;
   private static final int CHARS = 300;
 
-  /** A runtime and the programs around it may print so many lines after the fatal exception. */
+  /** The most lines that a runtime and the programs around it print after the fatal exception. */
   private static final int FAREWELL = 10;
 
   /** A longer line is data, and costly to mask. */
@@ -148,7 +148,9 @@ public final class ErrorLines {
         .flatMap(Traceback::quote);
   }
 
-  /** Returns that exception, or else the last line that is no frame. That line may hold secrets. */
+  /**
+   * Returns that exception, or else the last line that is not a frame. That line may hold secrets.
+   */
   public static Optional<String> lastWords(List<String> output) {
     List<String> lines = output.stream().filter(line -> !line.isBlank()).toList();
     return finalException(output)

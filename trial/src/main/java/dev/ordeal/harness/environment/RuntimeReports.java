@@ -133,7 +133,10 @@ record RuntimeReports(OutputLines lines) {
     return thrown.find() ? Optional.of(thrown.group(2) + ": " + thrown.group(1)) : Optional.empty();
   }
 
-  /** Below a place, its source and a caret stands what was thrown, which need not have frames. */
+  /**
+   * Node.js prints a place, its source and a caret, and then the thrown value, perhaps without
+   * frames.
+   */
   private Traceback nodeUncaught(int place) {
     int head = lines.skip(place + 3, lines::isBlank);
     int frame =

@@ -27,7 +27,7 @@ record Traceback(int from, int to, List<String> thrown, List<String> root) {
         cause.root.isEmpty() ? cause.thrown : cause.root);
   }
 
-  /** Returns the exception, and its root cause unless the message already has that of the cause. */
+  /** Returns the exception, and its root cause unless the message already quotes the cause. */
   Optional<String> quote() {
     Optional<String> cause = inOneLine(root);
     return inOneLine(thrown)

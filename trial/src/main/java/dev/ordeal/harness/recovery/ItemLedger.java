@@ -32,7 +32,7 @@ public final class ItemLedger {
 
   private final NavigableMap<Integer, Integer> found = new TreeMap<>();
 
-  /** The items of which the last look-up has shown nothing, each with its error. */
+  /** The error of each item whose last look-up has failed. */
   private final NavigableMap<Integer, String> unanswered = new TreeMap<>();
 
   /** Notes an item before its outcome is known. Unless it is accepted, it may be missing. */

@@ -271,7 +271,7 @@ final class DockerSearch {
               Stream.concat(inTurn(earlier).stream(), trials.steps(cell).stream()).toList());
       ended = DockerTrial.run(scenario, new Telling());
       if (!ended.result().outcome().isUnfit() && ended.checks() <= earlier.size()) {
-        // An earlier fault has failed this time, so the run has never reached that of this cell.
+        // An earlier fault has failed this time, so the run never reached this cell's fault.
         fillUnconfirmed(cell, suspicion.orElseThrow());
         settle(earlier.get(ended.checks() - 1), scenario, ended);
         return true;

@@ -60,7 +60,9 @@ final class FailedStart {
         .map(Secrets::masked);
   }
 
-  /** Returns the reason if its trial was a cell of a table; the notes have that of any other. */
+  /**
+   * Returns the reason if its trial was a cell of a table; any other reason goes into the notes.
+   */
   synchronized Optional<String> reasonOfCell() {
     return reason().filter(any -> first.orElseThrow().path.kind() == SeedPath.Kind.CELL);
   }

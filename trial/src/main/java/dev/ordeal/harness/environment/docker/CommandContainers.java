@@ -76,7 +76,9 @@ final class CommandContainers implements AutoCloseable {
             .withArrayProperty("volumes")
             .add(folders.add(each.getKey()) + ":" + Containers.SDK_FOLDER + ":z");
         if (suite.flatMap(TestSuite::ownService).equals(Optional.of(each.getKey()))) {
-          service.withArrayProperty("volumes").add(idleMount());
+          service
+              .withArrayProperty("volumes")
+              .add(idleProgram() + ":" + IdleProgram.PATH + ":ro,z");
         }
       } catch (IOException e) {
         throw noFolder(e);
@@ -123,7 +125,7 @@ final class CommandContainers implements AutoCloseable {
 
   void leaveIdle(List<String> services) {
     try {
-      replacer.orElseThrow().replaceByIdle(services, idleMount());
+      replacer.orElseThrow().replaceByIdle(services, Files.readAllBytes(idleProgram()));
     } catch (IOException | EnvironmentException e) {
       throw new IllegalStateException(e.getMessage(), e);
     }
@@ -187,7 +189,7 @@ final class CommandContainers implements AutoCloseable {
   }
 
   /** The idle program lies in the cache, since the temporary folder may not allow programs. */
-  private String idleMount() throws IOException {
+  private Path idleProgram() throws IOException {
     String engine = project.client().versionCmd().exec().getArch();
     Architecture processor =
         Architecture.named(engine)
@@ -201,7 +203,7 @@ final class CommandContainers implements AutoCloseable {
       Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rwxr-xr-x"));
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
-    return file + ":" + IdleProgram.PATH + ":ro,z";
+    return file;
   }
 
   /** Returns all containers, once they are created. */

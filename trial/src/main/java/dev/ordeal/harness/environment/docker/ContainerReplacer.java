@@ -69,9 +69,9 @@ final class ContainerReplacer {
         CommandContainer.named(client, name)
             .orElseThrow(() -> new EnvironmentException("container " + name + " is gone"));
     String service = old.getConfig().getLabels().get(ComposeProject.SERVICE);
-    List<String> files = writtenFiles(old);
     ComposeConfig next = nextConfig(service);
     ObjectNode keys = next.services().get(service);
+    List<String> files = writtenFiles(old, keys);
     // Volumes that are handed on in this way stay anonymous, and so are deleted with their last
     // container.
     Optional<String> holder =
@@ -103,7 +103,8 @@ final class ContainerReplacer {
       client.removeContainerCmd(created.getId()).withRemoveVolumes(true).exec();
     }
     holder.ifPresent(helpers::remove);
-    if (OF_START.stream().anyMatch(keys::has)) {
+    // Compose 1 connects a container to its further networks only when it starts it.
+    if (OF_START.stream().anyMatch(keys::has) || keys.path("networks").size() > 1) {
       unstarted.put(name, service);
     }
     return files;
@@ -117,7 +118,7 @@ final class ContainerReplacer {
     return next;
   }
 
-  /** Returns how Compose starts a new container that needs configs, secrets or hooks. */
+  /** Returns how Compose starts a new container that needs more than the engine gives it. */
   Optional<Runnable> firstStart(String name) {
     return Optional.ofNullable(unstarted.remove(name)).map(service -> () -> start(name, service));
   }
@@ -147,16 +148,26 @@ final class ContainerReplacer {
     return all;
   }
 
-  /** Replaces all containers of these services by running ones that only wait for commands. */
-  void replaceByIdle(List<String> services, String idleMount) throws EnvironmentException {
+  /**
+   * Replaces all containers of these services by running ones that only wait for commands. Their
+   * program is copied in, since an engine such as Docker in Docker cannot mount this machine's
+   * files.
+   */
+  void replaceByIdle(List<String> services, byte[] program) throws EnvironmentException {
     ComposeConfig idle = config.copy();
     for (ObjectNode service : idle.services().values()) {
       IdleProgram.replaceCommandOf(service);
-      service.withArrayProperty("volumes").add(idleMount);
+      service.remove("read_only");
       // A published port would accept connections although nothing listens behind it.
       service.remove(List.of("depends_on", "ports", "pre_start", "post_start"));
     }
-    file.upOnly(engine, project.name(), idle, List.of("--detach", "--force-recreate"), services);
+    file.upOnly(engine, project.name(), idle, List.of("--no-start", "--force-recreate"), services);
+    for (ContainerState each : ComposeProject.created(project.client(), project.name(), services)) {
+      new TarArchive()
+          .program(IdleProgram.PATH.substring(1), program)
+          .copyTo(project.client(), each.getContainerId());
+    }
+    file.upOnly(engine, project.name(), idle, List.of("--detach", "--no-recreate"), services);
   }
 
   private Stream<InspectContainerResponse> containersOf(String service) {
@@ -164,7 +175,7 @@ final class ContainerReplacer {
         .map(ContainerState::getContainerInfo);
   }
 
-  private List<String> writtenFiles(InspectContainerResponse container) {
+  private List<String> writtenFiles(InspectContainerResponse container, ObjectNode keys) {
     Set<String> paths = new TreeSet<>();
     Stream.ofNullable(project.client().containerDiffCmd(container.getId()).exec())
         .flatMap(List::stream)
@@ -172,6 +183,12 @@ final class ContainerReplacer {
         .forEach(change -> paths.add(change.getPath()));
     List.copyOf(paths).forEach(path -> paths.remove(path.substring(0, path.lastIndexOf('/'))));
     container.getMounts().forEach(mount -> paths.remove(mount.getDestination().getPath()));
+    // Compose writes these into the new container too.
+    for (String key : List.of("configs", "secrets")) {
+      keys.path(key)
+          .forEach(
+              each -> paths.remove(each.path("target").asText("/" + each.path("source").asText())));
+    }
     return List.copyOf(paths);
   }
 }

@@ -14,6 +14,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 /** Builds a tar archive in memory, the format in which container engines accept files. */
 final class TarArchive {
   private static final int READABLE = 0644;
+  private static final int EXECUTABLE = 0755;
 
   /** Writable by everyone, since an image may run its process as any user. */
   private static final int OPEN_DIRECTORY = 040777;
@@ -36,9 +37,18 @@ final class TarArchive {
 
   /** Adds a file. */
   TarArchive file(String name, byte[] content) {
+    return file(name, content, READABLE);
+  }
+
+  /** Adds a file that every user can run. */
+  TarArchive program(String name, byte[] content) {
+    return file(name, content, EXECUTABLE);
+  }
+
+  private TarArchive file(String name, byte[] content, int mode) {
     TarArchiveEntry entry = new TarArchiveEntry(name);
     entry.setSize(content.length);
-    entry.setMode(READABLE);
+    entry.setMode(mode);
     return put(entry, content);
   }
 
