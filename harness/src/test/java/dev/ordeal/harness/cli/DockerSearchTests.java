@@ -335,7 +335,7 @@ class DockerSearchTests {
     debug: {image: 'debian:bookworm-slim', profiles: [tools], network_mode: host}
   """
                 .formatted(port, Files.createDirectory(folder.resolve("data"))));
-    boolean hasIpv6 = NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null;
+    boolean hasIpv6 = NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
     String tests =
         """
   docker compose --profile tools run --rm -T cli && echo the profile ran

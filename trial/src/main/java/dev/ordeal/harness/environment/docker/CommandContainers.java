@@ -182,7 +182,7 @@ final class CommandContainers implements AutoCloseable {
 
   private static boolean hasIpv6Loopback() {
     try {
-      return NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null;
+      return NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
     } catch (IOException noIpv6) {
       return false;
     }
