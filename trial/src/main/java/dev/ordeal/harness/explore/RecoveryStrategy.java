@@ -1,48 +1,56 @@
 package dev.ordeal.harness.explore;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.jvm.ImageJava;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.ServiceFault;
+import dev.ordeal.harness.recovery.table.Job;
+import dev.ordeal.harness.recovery.table.Report;
+import dev.ordeal.harness.recovery.table.TablePlanner;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.WalkText;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Searches a stack that ordinary tests judge: it takes the {@link RecoveryTrials} in their order.
+ * Searches a stack that ordinary tests judge: it simulates the trials of a {@link TablePlanner}.
  */
 public final class RecoveryStrategy implements Strategy {
   private final ExplorationSpace space;
   private final Corpus corpus;
   private final long seed;
   private final RecoveryTrials trials;
-  private final Set<RecoveryTrials.Cell> failed = new HashSet<>();
-  private final Deque<Integer> repeats = new ArrayDeque<>();
-  private final Set<RecoveryTrials.Cell> unclear = new HashSet<>();
-  private final RecoveryControl control = new RecoveryControl();
-  private int next;
+  private final TablePlanner planner;
+
+  /** Held while a control runs, so that other threads wait for its result. */
+  private final Object controlling = new Object();
 
   RecoveryStrategy(ExplorationSpace space, Corpus corpus, long seed) {
     this.space = space;
     this.corpus = corpus;
     this.seed = seed;
     this.trials = trials(space).orElseThrow();
+    planner =
+        new TablePlanner(
+            trials,
+            space.workload().settings().get(CommandWorkload.RECOVERY_LIMIT),
+            new TablePlanner.Listener() {});
   }
 
   /** Returns the table of a stack with ordinary tests, or with several kinds of services. */
@@ -146,42 +154,55 @@ public final class RecoveryStrategy implements Strategy {
     return corpus
         .nextEarlier()
         .orElseGet(
-            () ->
-                new SeedPath(
-                    seed,
-                    List.of(repeats.isEmpty() ? nextNumber() : repeats.remove()),
-                    SeedPath.Kind.CELL));
-  }
-
-  /** A cell that has failed gets no further trial, while there are others. */
-  private int nextNumber() {
-    while (trials.round(next) == RecoveryTrials.Round.UNDISTURBED
-        || (failed.contains(trials.cell(next)) && failed.size() < trials.cells().size())) {
-      next++;
-    }
-    return next++;
+            () -> new SeedPath(seed, List.of(planner.nextTrial().number()), SeedPath.Kind.CELL));
   }
 
   @Override
   public Choice trial(SeedPath path) {
-    return new Choice(path, path.plan(space), simulator -> plan -> control.run(plan, simulator));
+    return new Choice(path, path.plan(space), simulator -> plan -> run(path, plan, simulator));
+  }
+
+  /** Runs a trial. If its control fails, that run takes its place. */
+  private SimulatedTrial run(SeedPath path, TrialPlan plan, TrialSimulator simulator)
+      throws TrialException {
+    SimulatedTrial run = simulator.run(plan);
+    Optional<RecoveryResult> result =
+        RecoveryResult.in(run.history()).filter(each -> !each.outcome().isUnfit());
+    synchronized (controlling) {
+      List<Job> jobs = result.map(each -> controlOf(path, each)).orElse(List.of());
+      if (jobs.isEmpty()) {
+        return run;
+      }
+      SimulatedTrial control =
+          ScenarioTrial.run(
+              new Scenario(plan, List.of(), List.of(), Optional.empty())
+                  .withSteps(jobs.stream().flatMap(job -> job.steps().stream()).toList()),
+              simulator.reporting(shortcuts -> {}));
+      Optional<RecoveryResult> passed =
+          RecoveryResult.in(control.history()).filter(each -> each.outcome().isPass());
+      passed.ifPresent(each -> jobs.forEach(job -> learn(job, each)));
+      return passed.isPresent() ? run : control;
+    }
+  }
+
+  private synchronized List<Job> controlOf(SeedPath path, RecoveryResult result) {
+    return planner.controlOf(
+        Report.of(planner.trial(path.kind() == SeedPath.Kind.CELL ? number(path) : 0), result));
   }
 
   @Override
   public synchronized void learn(SeedPath path, SimulatedTrial run) {
-    if (path.kind() != SeedPath.Kind.CELL
-        || trials.round(number(path)) == RecoveryTrials.Round.WITH_ANOTHER) {
-      return;
+    if (path.kind() == SeedPath.Kind.CELL) {
+      // A trial can also fail by another rule than that of recovery.
+      (run.verdict().status() == Verdict.Status.INVALID
+              ? Optional.of(RecoveryResult.of(RecoveryResult.Outcome.BROKEN, ""))
+              : RecoveryResult.in(run.history()).filter(each -> !each.outcome().isUnfit()))
+          .ifPresent(result -> learn(planner.trial(number(path)), result));
     }
-    boolean isUnclear =
-        RecoveryResult.in(run.history())
-            .filter(result -> result.outcome() == RecoveryResult.Outcome.UNCLEAR)
-            .isPresent();
-    if (run.verdict().status() == Verdict.Status.INVALID) {
-      failed.add(trials.cell(number(path)));
-    } else if (isUnclear && unclear.add(trials.cell(number(path)))) {
-      repeats.add(trials.undisturbed(number(path)));
-    }
+  }
+
+  private synchronized void learn(Job job, RecoveryResult result) {
+    planner.learn(Report.of(job, result));
   }
 
   @Override

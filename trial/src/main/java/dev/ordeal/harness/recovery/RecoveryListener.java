@@ -7,6 +7,11 @@ public interface RecoveryListener {
   /** Hears each run that a rule judges. */
   default void observed(Observation run) {}
 
+  /** Says how the step that awaits the tests, which was taken last, is to wait. */
+  default Patience patience() {
+    return Patience.LIMIT;
+  }
+
   default void started(Baseline baseline) {}
 
   /**

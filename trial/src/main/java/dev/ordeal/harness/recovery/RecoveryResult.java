@@ -63,7 +63,7 @@ public record RecoveryResult(
     }
 
     /** Returns the few words that its cell has beside the result. */
-    String brief() {
+    public String brief() {
       return Stream.concat(marks.stream(), Stream.of(stops).filter(words -> !words.isEmpty()))
           .collect(Collectors.joining(", "));
     }

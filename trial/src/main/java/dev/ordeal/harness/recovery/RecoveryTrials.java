@@ -40,7 +40,7 @@ public record RecoveryTrials(
     TWICE,
     WITH_ANOTHER;
 
-    boolean hasOneFault() {
+    public boolean hasOneFault() {
       return this != TWICE && this != WITH_ANOTHER;
     }
   }
@@ -176,6 +176,14 @@ public record RecoveryTrials(
     return Stream.concat(
             steps(cell).stream().filter(step -> !(step instanceof WalkStep.RunSuite)),
             Stream.of(new WalkStep.Wait(limit.toNanos())))
+        .toList();
+  }
+
+  /** Returns the steps of these cells, with a check between each two. */
+  public List<WalkStep> inTurn(List<Cell> some) {
+    return some.stream()
+        .flatMap(cell -> Stream.concat(Stream.of(new WalkStep.AwaitSuite()), steps(cell).stream()))
+        .skip(1)
         .toList();
   }
 

@@ -1,6 +1,6 @@
 /**
  * Decides whether a stack recovers. {@code RecoveryRule} is the rule, {@code ServiceFault} has the
- * columns of the table, and {@code RecoveryTally} fills it. A {@code Rule} sees only {@code
+ * columns of the table, and the package {@code table} fills it. A {@code Rule} sees only {@code
  * Observation}s; {@code RecoveryCheck} in {@code drive.commands} makes them in containers.
  *
  * <p>This package is internal.

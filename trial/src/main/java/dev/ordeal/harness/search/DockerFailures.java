@@ -1,7 +1,9 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.recovery.docker.DockerTrial;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
@@ -10,6 +12,7 @@ import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.RunStore;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
@@ -74,8 +77,11 @@ final class DockerFailures {
   }
 
   /** Adds a failure that its control has upheld. */
-  void add(Scenario scenario, Failure failure, RunDirectory run, List<Diagnosis> diagnoses)
-      throws IOException {
+  void add(Scenario scenario, TrialResult trial, List<Diagnosis> diagnoses) throws IOException {
+    Failure failure = Failure.of(trial.violations(), trial.verdict()).orElseThrow();
+    RunDirectory run = trial.run();
+    // Scripts look for the last failure of any search there.
+    new RunStore(plan.store()).linkAsLatest("explore", run);
     list.describe(run.path(), diagnoses);
     Signature signature = signature(failure, scenario);
     list.count(new SeedPath(1, List.of(0), SeedPath.Kind.CELL), signature);

@@ -3,7 +3,7 @@ package dev.ordeal.harness.search;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.ComposeFile;
@@ -13,13 +13,16 @@ import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.recovery.RecoveryTally;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
-import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.recovery.docker.DockerCells;
+import dev.ordeal.harness.recovery.docker.DockerPlace;
+import dev.ordeal.harness.recovery.table.Job;
+import dev.ordeal.harness.recovery.table.Place;
+import dev.ordeal.harness.recovery.table.RecoveryTally;
+import dev.ordeal.harness.recovery.table.Report;
+import dev.ordeal.harness.recovery.table.TablePlanner;
 import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.SearchRecord;
@@ -46,7 +49,7 @@ import java.util.stream.Stream;
  * Fills a recovery table on Docker. A start costs as much as many faults there, so one stack serves
  * cell after cell until it breaks.
  */
-final class DockerSearch {
+final class DockerSearch implements TablePlanner.Listener {
   private final SearchPlan plan;
   private final SearchProgress progress;
   private final Deadline end;
@@ -55,16 +58,11 @@ final class DockerSearch {
   private final long startNanos = System.nanoTime();
   private final Set<String> notes = new LinkedHashSet<>();
   private final SortedMap<String, Long> faults = new TreeMap<>();
-  private final List<WalkStep.WatchSuite> controls = new ArrayList<>();
-
-  /** The cells that share a stack, and those of services that have failed, which get their own. */
-  private final List<Cell> shared = new ArrayList<>();
-
-  private final List<Cell> alone = new ArrayList<>();
   private ComposeTarget target;
   private RecoveryTrials trials;
   private RecoveryTally tally;
-  private boolean canTestsFail;
+  private TablePlanner planner;
+  private DockerPlace place;
   private long tried;
   private long failed;
 
@@ -85,11 +83,22 @@ final class DockerSearch {
 
   private void begin(ComposeTarget stack) {
     target = stack;
-    trials = DockerCells.of(plan, target, notes::add);
+    trials = DockerCells.of(plan.space(), target, plan.shard(), plan.step(), notes::add);
     tally = new RecoveryTally(trials);
-    alone.clear();
-    shared.clear();
-    shared.addAll(trials.cells());
+    planner =
+        new TablePlanner(
+            trials, plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT), this);
+    place =
+        new DockerPlace(
+            Trial.named("table")
+                .target(target)
+                .on(new SimEnvironment())
+                .workload(plan.space().workload())
+                .seed(1)
+                .store(plan.store())
+                .origin(plan.commands().search())
+                .plan(),
+            trials);
   }
 
   ClusterSearch.Result run() throws TrialException, IOException {
@@ -102,15 +111,8 @@ final class DockerSearch {
             .formatted(target.files(), String.join(", ", tally.table().services())));
     save(false, List.of());
     try {
-      while (!hasEnough() && !(shared.isEmpty() && alone.isEmpty())) {
-        if (shared.isEmpty()) {
-          examine(alone.remove(0), List.of(), Optional.empty());
-        } else {
-          new SharedStack().run();
-        }
-      }
-      if (!canTestsFail && tally.unfit().isEmpty() && tally.table().missing() == 0) {
-        passesControl(trials.cell(0), WalkStep.WatchSuite.USUAL);
+      while (tally.unfit().isEmpty() && planner.needsCopy()) {
+        place.run(new Copy());
       }
     } catch (TrialException e) {
       boolean isStopped = e.kind() == TrialException.Kind.INTERRUPTED;
@@ -133,18 +135,10 @@ final class DockerSearch {
         tally.unfit());
   }
 
-  private boolean hasEnough() {
-    return end.hasPassed()
-        || tried >= plan.bounds().seeds()
-        || failures.failingBuild() >= plan.bounds().stopAfter()
-        || tally.unfit().isPresent();
-  }
+  /** One start of the stack. */
+  private final class Copy implements Place.Work {
+    private final List<Job> passed = new ArrayList<>();
 
-  private static String name(Cell cell) {
-    return cell.service().name() + ", " + cell.fault().words();
-  }
-
-  private class Telling implements DockerTrial.Guide {
     @Override
     public void say(String words) {
       progress.say(words);
@@ -154,253 +148,99 @@ final class DockerSearch {
     public void working(String activity) {
       progress.working(activity);
     }
-  }
-
-  /** One start, which serves the {@link #shared} cells in turn. */
-  private final class SharedStack extends Telling {
-    private final List<Cell> passed = new ArrayList<>();
-    private boolean isWatching = controls.isEmpty();
-    private boolean hasStarted;
-    private boolean hasSeenError;
-    private boolean isEnding;
-
-    void run() throws TrialException, IOException {
-      Cell first = shared.get(0);
-      List<WalkStep> steps =
-          new ArrayList<>(isWatching ? List.of(WalkStep.WatchSuite.USUAL) : List.of());
-      steps.addAll(inTurn(shared));
-      steps.add(new WalkStep.FailSuite());
-      DockerTrial.Ended ended = DockerTrial.run(scenario("table", steps), this);
-      if (ended.result().outcome().isPass()) {
-        canTestsFail = true;
-      } else if (ended.result().outcome().isUnfit()) {
-        cannotJudge(shared.isEmpty() ? first : shared.get(0), ended);
-      } else {
-        Cell cell = shared.remove(0);
-        progress.say(name(cell) + ": suspected, and repeated on a fresh stack now");
-        // The note stays on the page if the search ends first, or the repeats show something else.
-        String note =
-            "%s is suspected, and not confirmed: %s".formatted(name(cell), ended.result().words());
-        notes.add(note);
-        save(false, List.of());
-        if (examine(cell, passed, Optional.of(ended))) {
-          notes.remove(note);
-          save(false, List.of());
-        }
-      }
-    }
 
     @Override
     public void started(Baseline baseline) {
-      hasStarted = true;
-      progress.endsIn(DockerCells.leastTime(trials, shared, baseline));
-      long minutes = DockerCells.leastTime(trials, shared, baseline).toMinutes() + 1;
-      say(
-          "the tests pass in %s; the table needs about %s for %s, plus the time that services take to come back"
-              .formatted(
-                  Phrases.seconds(baseline.runNanos()),
-                  Phrases.count(minutes, "minute"),
-                  Phrases.count(shared.size(), "cell")));
+      if (tried == 0 && planner.suspicions().isEmpty()) {
+        Duration time = DockerCells.leastTime(trials, trials.cells(), baseline);
+        progress.endsIn(time);
+        say(
+            "the tests pass in %s; the table needs about %s for %s, plus the time that services take to come back"
+                .formatted(
+                    Phrases.seconds(baseline.runNanos()),
+                    Phrases.count(time.toMinutes() + 1, "minute"),
+                    Phrases.count(trials.cells().size(), "cell")));
+      }
     }
 
     @Override
     public void observed(Observation run) {
-      hasSeenError |= hasStarted && run.testError().isPresent();
+      run.testError().ifPresent(any -> planner.testsFailed());
     }
 
     @Override
-    public void decided(RecoveryResult result, boolean tookEffect) {
-      if (!result.outcome().isPass() || isEnding) {
-        return;
-      }
-      if (isWatching) {
-        isWatching = false;
-        controls.add(WalkStep.WatchSuite.USUAL);
-      } else {
-        Cell cell = shared.remove(0);
-        passed.add(cell);
-        fill(cell, result, tookEffect);
-        // Tests that have missed an outage, and all faults before it, may be unable to fail.
-        isEnding = result.passedInFault() && !hasSeenError && !canTestsFail;
-      }
-      isEnding |= shared.isEmpty() || DockerSearch.this.hasEnough();
+    public Optional<Job> next() {
+      return planner.next(passed);
     }
 
     @Override
-    public boolean hasEnough() {
-      return isEnding;
-    }
-  }
-
-  private List<WalkStep> inTurn(List<Cell> cells) {
-    return cells.stream()
-        .flatMap(
-            cell ->
-                Stream.concat(trials.steps(cell).stream(), Stream.of(new WalkStep.AwaitSuite())))
-        .toList();
-  }
-
-  private Scenario scenario(String name, List<WalkStep> steps) {
-    TrialPlan trial =
-        Trial.named(name)
-            .target(target)
-            .on(new SimEnvironment())
-            .workload(plan.space().workload())
-            .seed(1)
-            .store(plan.store())
-            .origin(plan.commands().search())
-            .plan();
-    return new Scenario(trial, List.of(), List.of(), Optional.empty()).withSteps(steps);
-  }
-
-  /**
-   * Runs a cell on a fresh stack; if it passes there, also after the earlier cells.
-   *
-   * @param suspicion how it has failed on a shared stack
-   * @return whether the cell now accounts for the suspicion
-   */
-  private boolean examine(Cell cell, List<Cell> earlier, Optional<DockerTrial.Ended> suspicion)
-      throws TrialException, IOException {
-    Scenario scenario = scenario("explore", trials.steps(cell));
-    DockerTrial.Ended ended = DockerTrial.run(scenario, new Telling());
-    if (contradicts(ended, suspicion) && !earlier.isEmpty()) {
-      progress.say(name(cell) + ": passed alone, and repeated after the earlier faults now");
-      scenario =
-          scenario(
-              "explore",
-              Stream.concat(inTurn(earlier).stream(), trials.steps(cell).stream()).toList());
-      ended = DockerTrial.run(scenario, new Telling());
-      if (!ended.result().outcome().isUnfit() && ended.checks() <= earlier.size()) {
-        // An earlier fault has failed this time, so the run never reached this cell's fault.
-        fillUnconfirmed(cell, suspicion.orElseThrow());
-        settle(earlier.get(ended.checks() - 1), scenario, ended);
-        return true;
+    public void learn(Report report) {
+      passed.add(report.job());
+      if (!report.result().outcome().isUnfit()) {
+        planner.learn(report);
+      } else if (!beginsAgain(report.result())) {
+        tally.add(trials.cells().indexOf(planner.presentCell()), report.result(), false);
+      }
+      if (end.hasPassed()
+          || tried >= plan.bounds().seeds()
+          || failures.failingBuild() >= plan.bounds().stopAfter()) {
+        planner.takeNoMoreCells();
+      }
+      try {
+        save(false, List.of());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
-    if (contradicts(ended, suspicion)) {
-      fillUnconfirmed(cell, suspicion.orElseThrow());
-      return true;
-    }
-    Optional<Outcome> shown = settle(cell, scenario, ended);
-    return shown.isPresent()
-        && suspicion.stream()
-            .map(once -> once.result().outcome())
-            .allMatch(seen -> !seen.isFailure() || seen == shown.get());
-  }
 
-  private void fillUnconfirmed(Cell cell, DockerTrial.Ended once) {
-    noteUnclear(cell, once);
-    fill(
-        cell,
-        RecoveryResult.of(
-            Outcome.UNCLEAR, "It failed once, but not on a fresh stack. " + once.result().words()),
-        true);
-  }
-
-  /** Fills a cell from its run on a fresh stack, and returns its outcome if the tests can judge. */
-  private Optional<Outcome> settle(Cell cell, Scenario first, DockerTrial.Ended ofFirst)
-      throws TrialException, IOException {
-    Scenario scenario = first;
-    DockerTrial.Ended ended = ofFirst;
-    if (ended.result().outcome() == Outcome.UNCLEAR && !end.hasPassed()) {
-      progress.say(name(cell) + ": no restart helped; repeating it with no test near the fault");
-      Scenario quiet = scenario("explore", trials.undisturbedSteps(cell, recoveryLimit()));
-      DockerTrial.Ended again = DockerTrial.run(quiet, new Telling());
-      if (again.failure().isPresent()) {
-        scenario = quiet;
-        ended = again;
+    @Override
+    public void failedToStart(RecoveryResult why) {
+      if (!beginsAgain(why)) {
+        tally.addFailedStart(why.words());
       }
     }
-    RecoveryResult result = ended.result();
-    if (result.outcome().isUnfit()) {
-      cannotJudge(cell, ended);
-      return Optional.empty();
-    }
-    if (!result.outcome().isPass()) {
-      if (!passesControl(cell, ended.control())) {
-        return Optional.empty();
-      }
-      if (ended.failure().isPresent()) {
-        failed++;
-        failures.add(
-            scenario,
-            ended.failure().get(),
-            ended.run().orElseThrow().run(),
-            result.details().diagnoses());
-      } else {
-        noteUnclear(cell, ended);
-      }
-      shared.stream().filter(other -> other.service().equals(cell.service())).forEach(alone::add);
-      shared.removeAll(alone);
-    }
-    fill(cell, result, ended.tookEffect());
-    return Optional.of(result.outcome());
   }
 
-  private boolean contradicts(DockerTrial.Ended again, Optional<DockerTrial.Ended> suspicion) {
-    return suspicion.isPresent()
-        && again.result().contradicts(suspicion.get().result(), recoveryLimit());
+  @Override
+  public void say(String words) {
+    progress.say(words);
   }
 
-  private Duration recoveryLimit() {
-    return plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT);
-  }
-
-  private void noteUnclear(Cell cell, DockerTrial.Ended ended) {
-    notes.add(
-        "This repeats the unclear trial of %s: %s%s"
-            .formatted(
-                name(cell),
-                Shell.ordeal("replay", ended.run().orElseThrow().run().path()),
-                ComposeTarget.hostOf(target).orElseThrow().storedOptions()));
-  }
-
-  private boolean passesControl(Cell cell, WalkStep.WatchSuite watch)
-      throws TrialException, IOException {
-    if (canTestsFail && controls.stream().anyMatch(each -> each.covers(watch))) {
-      return true;
-    }
-    progress.say("running the tests as often on a fresh stack without any fault");
-    DockerTrial.Ended ended =
-        DockerTrial.run(
-            scenario("control", List.of(watch, new WalkStep.FailSuite())), new Telling());
-    if (!ended.result().outcome().isPass()) {
-      cannotJudge(cell, ended);
-      return false;
-    }
-    controls.add(watch);
-    canTestsFail = true;
-    return true;
-  }
-
-  private void cannotJudge(Cell cell, DockerTrial.Ended ended) {
-    target
-        .withNewJobs(
-            ended.result().details().jobs(),
+  /** Begins the table again if a service has turned out to be a job. */
+  private boolean beginsAgain(RecoveryResult unfit) {
+    Optional<ComposeTarget> next =
+        target.withNewJobs(
+            unfit.details().jobs(),
             note -> {
               notes.add(note);
               progress.say(note);
-            })
-        .ifPresentOrElse(
-            this::begin,
-            () -> {
-              if (ended.hasStarted()) {
-                tally.add(trials.cells().indexOf(cell), ended.result(), false);
-              } else {
-                tally.addFailedStart(ended.result().words());
-              }
             });
+    next.ifPresent(this::begin);
+    return next.isPresent();
   }
 
-  private void fill(Cell cell, RecoveryResult result, boolean tookEffect) {
+  @Override
+  public void settled(Cell cell, RecoveryResult result, Report trial) {
+    if (result.outcome().isFailure()) {
+      failed++;
+      TrialResult run = trial.run().orElseThrow();
+      try {
+        failures.add(place.scenario(trial.job().steps()), run, result.details().diagnoses());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    } else if (!result.outcome().isPass()) {
+      notes.add(
+          "This repeats the unclear trial of %s, %s: %s%s"
+              .formatted(
+                  cell.service().name(),
+                  cell.fault().words(),
+                  Shell.ordeal("replay", trial.run().orElseThrow().run().path()),
+                  ComposeTarget.hostOf(target).orElseThrow().storedOptions()));
+    }
     tried++;
     faults.merge(cell.fault().fault(), 1L, Long::sum);
-    tally.add(trials.cells().indexOf(cell), result, tookEffect).ifPresent(progress::filled);
-    try {
-      save(false, List.of());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    tally.add(trials.cells().indexOf(cell), result, trial.tookEffect()).ifPresent(progress::filled);
   }
 
   private SearchPage save(boolean hasEnded, List<String> errors) throws IOException {
@@ -422,7 +262,7 @@ final class DockerSearch {
                     List.of(),
                     List.of()),
                 errors,
-                List.copyOf(notes),
+                Stream.concat(notes.stream(), planner.suspicions().stream()).toList(),
                 tally.table().cells(),
                 plan.subject() + " on Docker",
                 List.of(),

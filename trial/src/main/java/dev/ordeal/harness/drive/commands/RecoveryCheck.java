@@ -6,6 +6,7 @@ import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryRule;
@@ -146,7 +147,9 @@ final class RecoveryCheck implements OwnTests {
     } else if (step instanceof WalkStep.WatchSuite watch) {
       watch(watch, result -> goOn(result, then));
     } else if (step instanceof WalkStep.AwaitSuite) {
-      awaitRecovery(List.of(), result -> goOn(result, then));
+      awaitRecovery(
+          listener.patience() == Patience.LIMIT ? List.of() : suspects(),
+          result -> goOn(result, then));
     } else if (hasNewFaults()) {
       awaitRecovery(suspects(), result -> goOn(result, this::runWhileDown));
     } else {
@@ -370,6 +373,7 @@ final class RecoveryCheck implements OwnTests {
       driver.take(
           newSteps().stream()
               .filter(step -> !(step instanceof WalkStep.FailSuite))
+              .filter(step -> !(step instanceof WalkStep.AwaitSuite))
               .map(WalkStep::action)
               .toList(),
           then);

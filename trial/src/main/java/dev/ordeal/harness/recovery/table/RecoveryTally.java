@@ -1,5 +1,8 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.harness.recovery.table;
 
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;

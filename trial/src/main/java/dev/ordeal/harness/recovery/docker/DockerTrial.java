@@ -1,4 +1,4 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.harness.recovery.docker;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.Trial;
@@ -13,6 +13,7 @@ import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.registry.Registry;
@@ -41,7 +42,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * One start of a stack on Docker, in which it takes the steps of a scenario. Its own tests judge
@@ -51,34 +51,26 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   /** The file of a run with the output of the tests that its verdict quotes. */
   static final String TESTS_LOG = "tests.log";
 
-  /** Says where a trial is, and may end it between two checks. */
+  /** Hears where a trial is, and may choose its steps. */
   public interface Guide extends RecoveryListener {
     void say(String words);
 
     /** Hears what the trial waits for. */
-    default void working(String activity) {}
+    void working(String activity);
 
-    /** Returns whether to leave out the remaining faults. */
-    default boolean hasEnough() {
-      return false;
+    /** Returns the steps to take. They must need no other faults than the scenario's. */
+    default Walk.Steps steps(Scenario scenario) {
+      Deque<WalkStep> rest = new ArrayDeque<>(scenario.steps());
+      return () -> Optional.ofNullable(rest.poll());
     }
   }
 
   /**
    * How a trial ended.
    *
-   * @param hasStarted whether the tests have passed before the first step
-   * @param checks how many checks it has made, including the one with this result
    * @param run empty if Compose could not start the stack
-   * @param control what must pass without faults, to match all its runs of the tests
    */
-  public record Ended(
-      RecoveryResult result,
-      boolean tookEffect,
-      boolean hasStarted,
-      int checks,
-      Optional<TrialResult> run,
-      WalkStep.WatchSuite control) {
+  public record Ended(RecoveryResult result, boolean tookEffect, Optional<TrialResult> run) {
     public Optional<Failure> failure() {
       return run.flatMap(each -> Failure.of(each.violations(), each.verdict()));
     }
@@ -91,7 +83,6 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   private Optional<Path> directory = Optional.empty();
 
   private boolean tookEffect;
-  private boolean hasStarted;
 
   private volatile boolean isJvmEnding;
   private volatile boolean isLaunching = true;
@@ -186,17 +177,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
           last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS
               && last.details().jobs().isEmpty());
     }
-
-    return new Ended(
-        last,
-        tookEffect,
-        hasStarted,
-        results.size(),
-        run,
-        results.stream()
-            .map(RecoveryResult::control)
-            .reduce(WalkStep.WatchSuite::plus)
-            .orElseThrow());
+    return new Ended(last, tookEffect, run);
   }
 
   /** Names what the steps need of the containers. A restart needs no more than a kill. */
@@ -238,20 +219,19 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
 
   @Override
   public Walk.Steps begin(Walk.Position position) {
-    Deque<WalkStep> rest = new ArrayDeque<>(scenario.steps());
-    AtomicBoolean isChecked = new AtomicBoolean();
+    Walk.Steps steps = guide.steps(scenario);
     return () -> {
-      if (isChecked.get() && guide.hasEnough()) {
-        rest.removeIf(step -> !(step instanceof WalkStep.FailSuite));
-      }
-      WalkStep step = rest.poll();
-      isChecked.set(step instanceof WalkStep.AwaitSuite || step instanceof WalkStep.WatchSuite);
-
-      if (step != null && !(step instanceof WalkStep.OfSuite)) {
+      Optional<WalkStep> step = steps.next();
+      if (step.filter(each -> !(each instanceof WalkStep.OfSuite)).isPresent()) {
         guide.working("injecting a fault");
       }
-      return Optional.ofNullable(step);
+      return step;
     };
+  }
+
+  @Override
+  public Patience patience() {
+    return guide.patience();
   }
 
   @Override
@@ -272,7 +252,6 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
 
   @Override
   public void started(Baseline baseline) {
-    hasStarted = true;
     guide.started(baseline);
   }
 

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.harness.recovery.docker;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Chooses the cells of a recovery table on Docker, and their order. */
-final class DockerCells {
+public final class DockerCells {
   private static final Set<ServiceFault> SIMULATED =
       EnumSet.of(ServiceFault.POWER, ServiceFault.FULL_DISK);
   private static final Set<ServiceFault> OF_NETWORK =
@@ -38,15 +38,16 @@ final class DockerCells {
   /**
    * Returns the cells of a shard: column by column, and first the services that most others need.
    */
-  static RecoveryTrials of(SearchPlan plan, ComposeTarget target, Consumer<String> notes) {
+  public static RecoveryTrials of(
+      ExplorationSpace space, ComposeTarget target, int shard, int shards, Consumer<String> notes) {
     Stack stack = target.stack();
     RecoveryTrials all =
         RecoveryTrials.of(
                 target,
-                ServiceFault.needing(plan.space().faults()).stream()
+                ServiceFault.needing(space.faults()).stream()
                     .filter(
                         column ->
-                            !plan.space().nemesis().equals(ExplorationSpace.MAIN)
+                            !space.nemesis().equals(ExplorationSpace.MAIN)
                                 || RecoveryTable.MAIN_FAULTS.contains(column.words()))
                     .toList())
             .without(cell -> obstacle(cell, target));
@@ -69,7 +70,7 @@ final class DockerCells {
         .forEach(
             (service, image) ->
                 notes.accept("replace gives %s the image %s".formatted(service, image)));
-    if (cells.size() < plan.step()) {
+    if (cells.size() < shards) {
       throw new IllegalArgumentException(
           "the table has %s, which is too few: choose more faults or services, or fewer shards"
               .formatted(Phrases.count(cells.size(), "cell")));
@@ -79,11 +80,11 @@ final class DockerCells {
             .thenComparing(cell -> -stack.needing(cell.service().name()).size()));
     // Otherwise a shard could have only a service that the tests do not use.
     int rows = (int) cells.stream().map(Cell::service).distinct().count();
-    int shift = rows % plan.step() == 0 ? 1 : 0;
+    int shift = rows % shards == 0 ? 1 : 0;
     return new RecoveryTrials(
         all.services(),
         IntStream.range(0, cells.size())
-            .filter(i -> (i + shift * (i / rows)) % plan.step() == plan.shard() - 1)
+            .filter(i -> (i + shift * (i / rows)) % shards == shard - 1)
             .mapToObj(cells::get)
             .toList(),
         all.leftOut());
@@ -104,7 +105,7 @@ final class DockerCells {
   }
 
   /** Returns how long some cells take if the stack recovers at once. */
-  static Duration leastTime(RecoveryTrials trials, List<Cell> cells, Baseline baseline) {
+  public static Duration leastTime(RecoveryTrials trials, List<Cell> cells, Baseline baseline) {
     long nanos =
         cells.stream()
             .flatMap(cell -> trials.steps(cell).stream())

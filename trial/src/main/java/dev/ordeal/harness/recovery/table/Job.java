@@ -1,0 +1,48 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.harness.recovery.Patience;
+import dev.ordeal.harness.walk.WalkStep;
+import java.util.List;
+
+/** What a copy of the stack does next. */
+public sealed interface Job {
+  List<WalkStep> steps();
+
+  /**
+   * Injects the fault of a cell, and waits for the recovery.
+   *
+   * @param number that of its trial among the {@code RecoveryTrials}
+   */
+  record OfCell(int number, Kind kind, List<WalkStep> steps) implements Job {}
+
+  /** Runs the tests without any fault. All runs must pass. */
+  record Control(WalkStep.WatchSuite watch) implements Job {
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(watch);
+    }
+  }
+
+  /** Stops the stack for good. The tests must then fail. */
+  record StopAll() implements Job {
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(new WalkStep.FailSuite());
+    }
+  }
+
+  /** The ways to try a cell. All but the first need a copy that has had no fault. */
+  enum Kind {
+    /** On a copy that serves cell after cell, so that a failure is only a suspicion. */
+    SHARED,
+    ALONE,
+    /** After the faults that the shared copy had before. */
+    AFTER_EARLIER,
+    /** With no run of the tests near the fault. */
+    UNDISTURBED;
+
+    public Patience patience() {
+      return this == SHARED ? Patience.LIMIT : Patience.FULL;
+    }
+  }
+}
