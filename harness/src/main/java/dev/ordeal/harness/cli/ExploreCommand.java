@@ -126,7 +126,8 @@ final class ExploreCommand implements Callable<Integer> {
       names = "--threads",
       paramLabel = "N",
       description =
-          "Number of concurrent trials (default: one per core, or fewer in a worker's container).")
+          "Number of concurrent trials (default: one per core, or fewer in a worker's container),"
+              + " or of copies of a stack on Docker (default: as many as fit, up to 8).")
   private Integer threads;
 
   @Option(
@@ -217,7 +218,7 @@ final class ExploreCommand implements Callable<Integer> {
             Objects.requireNonNullElse(
                 threads,
                 docker().isPresent()
-                    ? 1
+                    ? SearchPlan.ANY_THREADS
                     : ofPrograms
                         ? WorkerHost.threads()
                         : Runtime.getRuntime().availableProcessors()));
@@ -293,8 +294,6 @@ final class ExploreCommand implements Callable<Integer> {
     SearchPlan plan = plan(out);
     if (!plan.isOnDocker()) {
       output.limit(plan, coverage.isGiven());
-    } else if (plan.bounds().threads() > 1) {
-      output.say("note: --threads has no effect on Docker, which tries one cell at a time");
     }
     ClusterSearch.Result result = ClusterSearch.run(plan, simulator, output, () -> false);
     ExplorationProgress progress = result.trials();

@@ -2,6 +2,7 @@ package dev.ordeal.harness.nightly;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
@@ -205,7 +206,13 @@ final class NightSearches {
             entry.seeds(),
             time,
             entry.stopAfter(),
-            entry.threads().orElseGet(() -> SimEnvironment.threads(search.space.target()))),
+            entry
+                .threads()
+                .orElseGet(
+                    () ->
+                        ComposeTarget.hostOf(search.space.target()).isPresent()
+                            ? SearchPlan.ANY_THREADS
+                            : SimEnvironment.threads(search.space.target()))),
         SearchPlan.Ending.BUDGET,
         shard.number(),
         shard.count(),

@@ -64,6 +64,9 @@ public interface Containers {
     throw new UnsupportedOperationException("a command on the host needs Docker");
   }
 
+  /** Cuts or delays the connections from commands on this machine to a node's published ports. */
+  default void hinderHost(String node, boolean isCut, long delayNanos) {}
+
   /**
    * Says how a recovery may differ on Docker.
    *

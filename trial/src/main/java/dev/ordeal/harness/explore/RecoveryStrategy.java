@@ -49,6 +49,7 @@ public final class RecoveryStrategy implements Strategy {
     planner =
         new TablePlanner(
             trials,
+            trials.cells(),
             space.workload().settings().get(CommandWorkload.RECOVERY_LIMIT),
             new TablePlanner.Listener() {});
   }

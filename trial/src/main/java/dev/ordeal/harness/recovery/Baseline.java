@@ -15,6 +15,9 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
   /** Every wait is at least this much longer than what was measured or asked for. */
   public static final Duration SLACK = Duration.ofSeconds(30);
 
+  /** With the pause before the next run, a suspicion still comes within a minute. */
+  private static final Duration LATEST_SUSPICION = Duration.ofSeconds(40);
+
   /** Returns the time after which a run hangs. */
   public Duration runLimit() {
     return SLACK.plusNanos(3 * runNanos).truncatedTo(ChronoUnit.SECONDS);
@@ -25,11 +28,26 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
     return SLACK.toNanos() + 2 * startNanos.getOrDefault(service, 0L);
   }
 
+  /** Returns about how long the stack takes to start. */
+  public Duration startLength() {
+    return Duration.ofNanos(startNanos.values().stream().reduce(0L, Math::max));
+  }
+
+  /** Returns how long the runs of the tests take while a stack that works is watched. */
+  public Duration runsOfWatch() {
+    return Duration.ofNanos((Watch.usualRuns(runNanos) + 1) * runNanos);
+  }
+
   long longestWait() {
     return startNanos.keySet().stream()
         .mapToLong(this::waitAfterRestart)
         .max()
         .orElse(SLACK.toNanos());
+  }
+
+  /** Returns how long the tests may fail after a fault before a suspicion is told. */
+  long suspicionNanos() {
+    return Math.min(LATEST_SUSPICION.toNanos(), longestWait() / 2);
   }
 
   /** Returns how long a stack that works is watched. */

@@ -70,6 +70,14 @@ public final class ControlRule implements Rule {
         });
   }
 
+  /** Judges a single further run of a stack that has had no fault. */
+  public static RecoveryResult ofOneRun(Observation run) {
+    return run.isGood()
+        ? RecoveryResult.of(Outcome.RECOVERED, "The tests passed without any fault.")
+        : RecoveryResult.of(
+            Outcome.UNUSABLE_TESTS, "The tests failed without any fault: " + run.problem() + ".");
+  }
+
   /** Judges a run with these services stopped. */
   public static RecoveryResult whileDown(Observation run, List<String> stopped) {
     return run.testError().isPresent()

@@ -30,7 +30,6 @@ public record FailedRun(
     Map<String, List<Containers.LogEntry>> logs,
     List<DiscardedFiles> discarded,
     RecoveryResult result) {
-  private static final int MOST_ERRORS = 4;
   private static final int MOST_LINES_OF_ITEM = 50;
 
   private List<String> faulted() {
@@ -60,13 +59,11 @@ public record FailedRun(
                 .orElse("they pass, and so do not notice it")));
     run.exits().forEach(exit -> lines.add(new Line("crash", exit.words())));
     List<String> examined = stuck.map(List::of).orElse(List.copyOf(logs.keySet()));
-    examined.stream()
-        .flatMap(
-            service ->
-                NewErrors.in(logs.get(service), faultNanos, run.endedNanos()).stream()
-                    .map(error -> new Line(service + " log", error)))
-        .limit(MOST_ERRORS)
-        .forEach(lines::add);
+    lines.addAll(
+        NewErrors.lines(
+            stuck.map(name -> Map.of(name, logs.get(name))).orElse(logs),
+            faultNanos,
+            run.endedNanos()));
     List<ConnectionChange.Finding> connections = new ArrayList<>();
     if (stuck.isPresent() && network.isPresent()) {
       // A fault of the stuck service itself may have hit its connections to any other.

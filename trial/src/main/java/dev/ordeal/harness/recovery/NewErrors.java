@@ -2,6 +2,7 @@ package dev.ordeal.harness.recovery;
 
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.ErrorLines;
+import dev.ordeal.report.search.Diagnosis;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,21 @@ import java.util.stream.Stream;
 final class NewErrors {
   private static final Pattern NUMBER = Pattern.compile("\\b(?=[a-zA-Z_]*+\\d)\\w++");
 
+  private static final int MOST_LINES = 4;
+
   private NewErrors() {}
+
+  /** Returns the first few of them in these logs, which are by service. */
+  static List<Diagnosis.Line> lines(
+      Map<String, List<Containers.LogEntry>> logs, long fromNanos, long toNanos) {
+    return logs.entrySet().stream()
+        .flatMap(
+            log ->
+                in(log.getValue(), fromNanos, toNanos).stream()
+                    .map(error -> new Diagnosis.Line(log.getKey() + " log", error)))
+        .limit(MOST_LINES)
+        .toList();
+  }
 
   /** Returns the first of them and the most frequent one, each with its count. */
   static List<String> in(List<Containers.LogEntry> log, long fromNanos, long toNanos) {

@@ -9,11 +9,17 @@ import java.util.stream.Stream;
 /**
  * One run of the tests, and the services that were in trouble at its end.
  *
+ * @param waitedNanos how long it had waited for its turn when it began
  * @param testError empty if the tests passed
  * @param exits the services that are down, or have crashed since the run before
  */
 public record Observation(
-    long beganNanos, long endedNanos, Optional<String> testError, String output, List<Exit> exits) {
+    long beganNanos,
+    long endedNanos,
+    long waitedNanos,
+    Optional<String> testError,
+    String output,
+    List<Exit> exits) {
   /**
    * A service that has ended by itself.
    *
@@ -26,7 +32,12 @@ public record Observation(
   }
 
   public Observation with(List<Exit> seen) {
-    return new Observation(beganNanos, endedNanos, testError, output, seen);
+    return new Observation(beganNanos, endedNanos, waitedNanos, testError, output, seen);
+  }
+
+  /** Returns when it would have begun without other copies of the stack. */
+  long dueNanos() {
+    return beganNanos - waitedNanos;
   }
 
   public boolean isGood() {

@@ -1,18 +1,29 @@
 package dev.ordeal.harness.recovery;
 
-/** A walk that implements this hears how its stack does, in the thread of the trial. */
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A walk that implements this hears how its stack does, and can steer the checks. It is called in
+ * the thread of the trial.
+ */
 public interface RecoveryListener {
   RecoveryListener NONE = new RecoveryListener() {};
 
-  /** Hears each run that a rule judges. */
+  /** Hears each run of the tests. */
   default void observed(Observation run) {}
 
-  /** Says how the step that awaits the tests, which was taken last, is to wait. */
-  default Patience patience() {
-    return Patience.LIMIT;
-  }
-
   default void started(Baseline baseline) {}
+
+  /**
+   * Hears once in a check that the stack is slow to recover.
+   *
+   * @param evidence a sentence, and then what the logs add to it
+   */
+  default void suspected(List<String> evidence) {}
+
+  /** Hears that a restart of this service alone has repaired the stack. */
+  default void foundStuck(String service) {}
 
   /**
    * Hears the result of each check, and of a start that fails.
@@ -20,4 +31,26 @@ public interface RecoveryListener {
    * @param tookEffect whether a fault since the last result was seen to take effect
    */
   default void decided(RecoveryResult result, boolean tookEffect) {}
+
+  /** Says how the step that awaits the tests, which was taken last, is to wait. */
+  default Patience patience() {
+    return Patience.LIMIT;
+  }
+
+  /** Returns the service that another copy has found stuck after a fault of the same service. */
+  default Optional<String> knownStuck() {
+    return Optional.empty();
+  }
+
+  /** Calls back in any thread, once no other copy runs a command on the host. */
+  default void awaitTurn(Urgency urgency, Runnable then) {
+    then.run();
+  }
+
+  default void endTurn() {}
+
+  /** Returns false to end the trial where it is. */
+  default boolean isWanted() {
+    return true;
+  }
 }

@@ -58,8 +58,8 @@ public record RecoveryResult(
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> marks) {
     static final Details NONE = new Details("", List.of(), "", List.of(), List.of(), List.of());
 
-    Details marked(List<String> words) {
-      return new Details(stops, diagnoses, output, jobs, caveats, words);
+    Details marked(List<String> words, List<String> doubts) {
+      return new Details(stops, diagnoses, output, jobs, doubts, words);
     }
 
     /** Returns the few words that its cell has beside the result. */

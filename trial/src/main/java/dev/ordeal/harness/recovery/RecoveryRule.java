@@ -1,6 +1,7 @@
 package dev.ordeal.harness.recovery;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.model.Next;
 import dev.ordeal.workload.settings.Durations;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +37,10 @@ public final class RecoveryRule implements Rule {
       List<Observation.Exit> crashes,
       boolean passedInFault) {}
 
+  private static final long TOLD_WAIT = 3 * Watch.SECOND;
+  private static final String WAITED =
+      "The tests were busy with another copy, and the wait is not counted. The stack may have recovered during it; --threads 1 gives the exact time.";
+
   private enum Phase {
     WAITING,
     RESTARTING_IN_TURN,
@@ -48,6 +54,7 @@ public final class RecoveryRule implements Rule {
   private final Duration limit;
   private final boolean keepsNoData;
   private final List<String> suspects;
+  private final Supplier<Optional<String>> known;
   private final List<String> restarted = new ArrayList<>();
   private final Watch first;
   private Watch watch;
@@ -57,27 +64,26 @@ public final class RecoveryRule implements Rule {
   /**
    * Creates the rule.
    *
-   * @param suspects the services to restart, the likeliest first. Without any, the rule waits only
-   *     until the limit, and leaves a failure unclear
+   * @param suspects the services to restart, the likeliest first
+   * @param known the service that another copy has found stuck, once there is one. It is restarted
+   *     first, and if that helps, the faults are not repeated to make sure
    * @param keepsNoData whether an interrupted run can leave nothing behind, as with health checks
    */
   public RecoveryRule(
       Baseline baseline,
       Faults faults,
       Duration limit,
+      Patience patience,
       List<String> suspects,
+      Supplier<Optional<String>> known,
       boolean keepsNoData) {
     this.baseline = baseline;
     this.faults = faults;
     this.limit = limit;
+    this.known = known;
     this.keepsNoData = keepsNoData;
-    this.suspects = new ArrayList<>(suspects);
-    // A back-off that doubles makes its next try within twice the time.
-    first =
-        new Watch(
-            baseline,
-            (suspects.isEmpty() ? 1 : 2) * limit.toNanos() + baseline.longestWait(),
-            false);
+    this.suspects = new ArrayList<>(patience == Patience.LIMIT ? List.of() : suspects);
+    first = new Watch(baseline, patience.of(limit, baseline).toNanos(), false);
     watch = first;
   }
 
@@ -88,7 +94,9 @@ public final class RecoveryRule implements Rule {
       return switch (phase) {
         case WAITING -> recovered();
         case RESTARTING_IN_TURN ->
-            enter(Phase.WAITING_AGAIN, baseline.longestWait(), new RepeatFaults());
+            restarted.equals(known.get().stream().toList())
+                ? stuck()
+                : enter(Phase.WAITING_AGAIN, baseline.longestWait(), new RepeatFaults());
         // The stack may have healed by itself during the restart, unless that service was down.
         case WAITING_AGAIN ->
             first.last().down().equals(restarted)
@@ -125,6 +133,7 @@ public final class RecoveryRule implements Rule {
         suspects.stream()
             .filter(watch.last().down()::contains)
             .findFirst()
+            .or(() -> known.get().filter(suspects::contains))
             .orElse(suspects.get(0)));
     suspects.remove(suspect());
     return restart(Phase.RESTARTING_IN_TURN);
@@ -139,15 +148,20 @@ public final class RecoveryRule implements Rule {
   }
 
   private Next recovered() {
-    long nanos = first.recoveredAtNanos() - faults.endedNanos();
+    long waited = first.firstOfStreak().waitedNanos();
+    long nanos = Math.max(0, first.recoveredAtNanos() - waited - faults.endedNanos());
     boolean isLate = nanos > limit.toNanos();
     boolean hasRelapsed = first.relapses() > 0;
     String words =
-        "The tests passed again within %s s%s.%s%s"
+        "The tests passed again within %s s%s.%s%s%s"
             .formatted(
                 nanos / Watch.SECOND + 1,
                 isLate ? ", without help but later than the limit of " + Durations.text(limit) : "",
                 hasRelapsed ? " Until then they passed only now and then." : "",
+                waited < TOLD_WAIT
+                    ? ""
+                    : " That leaves out the %s s for which the run waited for its turn."
+                        .formatted(waited / Watch.SECOND),
                 crashes());
     return done(
         crashes().isEmpty() ? Outcome.RECOVERED : Outcome.RECOVERED_AFTER_CRASH,
@@ -155,12 +169,32 @@ public final class RecoveryRule implements Rule {
         words,
         "",
         RecoveryResult.Details.NONE.marked(
-            isLate ? List.of("late") : hasRelapsed ? List.of("unsteady") : List.of()));
+            isLate ? List.of("late") : hasRelapsed ? List.of("unsteady") : List.of(),
+            waited < TOLD_WAIT ? List.of() : List.of(WAITED)));
   }
 
   /** Returns the service whose restart has repaired the stack, once the rule has decided. */
-  Optional<String> stuckService() {
+  public Optional<String> stuckService() {
     return stuck;
+  }
+
+  /** Returns whether the stack has failed for longer than most that recover, and is not helped. */
+  public boolean isWaitingLong() {
+    Observation last = first.last();
+    return phase == Phase.WAITING
+        && !last.isGood()
+        && last.endedNanos() - faults.endedNanos() >= baseline.suspicionNanos();
+  }
+
+  /** Describes a stack that is waited for long, or is down, with the new errors in its logs. */
+  public Optional<List<String>> suspicion(Supplier<Map<String, List<Containers.LogEntry>>> logs) {
+    if (!isWaitingLong() && phase == Phase.WAITING) {
+      return Optional.empty();
+    }
+    List<String> lines = new ArrayList<>(List.of(symptom()));
+    NewErrors.lines(logs.get(), faults.beganNanos(), first.last().endedNanos())
+        .forEach(line -> lines.add(line.label() + ": " + line.text()));
+    return Optional.of(lines);
   }
 
   /** Returns the last run before any restart. */
@@ -184,7 +218,7 @@ public final class RecoveryRule implements Rule {
   }
 
   boolean wasRepaired() {
-    return phase.compareTo(Phase.WAITING_AGAIN) >= 0;
+    return stuck.isPresent() || phase.compareTo(Phase.WAITING_AGAIN) >= 0;
   }
 
   private Next stuck() {

@@ -27,7 +27,11 @@ import java.util.stream.Stream;
 public record RecoveryTrials(
     List<ServicesTarget.Service> services, List<Cell> cells, List<String> leftOut) {
   /** A fault of a service. */
-  public record Cell(ServicesTarget.Service service, ServiceFault fault) {}
+  public record Cell(ServicesTarget.Service service, ServiceFault fault) {
+    public String name() {
+      return service.name() + ", " + fault.words();
+    }
+  }
 
   /** How a round injects its faults. */
   public enum Round {

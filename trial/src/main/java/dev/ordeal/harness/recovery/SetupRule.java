@@ -11,7 +11,7 @@ public record SetupRule(long fromNanos, Duration limit) implements Rule {
     if (run.testError().isEmpty()) {
       return new Done(RecoveryResult.of(Outcome.RECOVERED, "The set-up has succeeded."));
     }
-    return run.down().isEmpty() && run.beganNanos() - fromNanos < limit.toNanos()
+    return run.down().isEmpty() && run.dueNanos() - fromNanos < limit.toNanos()
         ? new RunAt(run.endedNanos() + Watch.pause(run.endedNanos() - fromNanos))
         : new Done(
             RecoveryResult.of(Outcome.UNUSABLE_TESTS, "The set-up fails: " + run.problem() + "."));

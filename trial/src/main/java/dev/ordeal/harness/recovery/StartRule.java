@@ -11,6 +11,7 @@ import java.time.Duration;
 public final class StartRule implements Rule {
   private final long fromNanos;
   private final Duration limit;
+  private long waitedNanos;
   private boolean hasPassed;
   private boolean lastPassed;
 
@@ -24,12 +25,13 @@ public final class StartRule implements Rule {
     if (run.isGood() && lastPassed) {
       return new Done(RecoveryResult.of(Outcome.RECOVERED, "The tests pass."));
     }
+    waitedNanos += run.waitedNanos();
     lastPassed = run.isGood();
     hasPassed |= lastPassed;
     if (lastPassed) {
       return new RunAt(run.endedNanos());
     }
-    if (run.down().isEmpty() && run.beganNanos() - fromNanos < limit.toNanos()) {
+    if (run.down().isEmpty() && run.beganNanos() - waitedNanos - fromNanos < limit.toNanos()) {
       return new RunAt(run.endedNanos() + Watch.pause(run.endedNanos() - fromNanos));
     }
     String words =

@@ -1,30 +1,27 @@
 package dev.ordeal.harness.search;
 
-import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.ComposeFile;
+import dev.ordeal.harness.environment.docker.StackCopies;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
-import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.docker.DockerCells;
 import dev.ordeal.harness.recovery.docker.DockerPlace;
-import dev.ordeal.harness.recovery.table.Job;
-import dev.ordeal.harness.recovery.table.Place;
 import dev.ordeal.harness.recovery.table.RecoveryTally;
 import dev.ordeal.harness.recovery.table.Report;
 import dev.ordeal.harness.recovery.table.TablePlanner;
+import dev.ordeal.harness.recovery.table.TableRun;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.report.search.Tried;
 import dev.ordeal.report.secret.Secrets;
@@ -38,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,11 +43,10 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/**
- * Fills a recovery table on Docker. A start costs as much as many faults there, so one stack serves
- * cell after cell until it breaks.
- */
-final class DockerSearch implements TablePlanner.Listener {
+/** Fills a recovery table on Docker, and keeps its page and its failures up to date. */
+final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
+  private record Settled(Cell cell, RecoveryResult result, boolean tookEffect) {}
+
   private final SearchPlan plan;
   private final SearchProgress progress;
   private final Deadline end;
@@ -57,14 +54,14 @@ final class DockerSearch implements TablePlanner.Listener {
   private final DockerFailures failures;
   private final long startNanos = System.nanoTime();
   private final Set<String> notes = new LinkedHashSet<>();
-  private final SortedMap<String, Long> faults = new TreeMap<>();
+  private final List<Settled> settled = new ArrayList<>();
+  private final StackCopies copies;
+  private OptionalInt room;
   private ComposeTarget target;
   private RecoveryTrials trials;
   private RecoveryTally tally;
   private TablePlanner planner;
   private DockerPlace place;
-  private long tried;
-  private long failed;
 
   DockerSearch(SearchPlan plan, SearchProgress progress, BooleanSupplier interrupted)
       throws IOException {
@@ -76,18 +73,41 @@ final class DockerSearch implements TablePlanner.Listener {
                 ? Durations.LONGEST
                 : plan.bounds().time(),
             interrupted);
-    begin(plan.stack().orElseThrow());
+    target = plan.stack().orElseThrow();
+    room = plan.copies();
+    DockerPlace.obstacle(target)
+        .filter(any -> !isAlone())
+        .ifPresent(
+            why -> {
+              notes.add(DockerPlace.oneCopy(why));
+              room = OptionalInt.of(1);
+            });
+    copies = new StackCopies(isAlone());
+    begin();
     failures = new DockerFailures(plan);
     directory = plan.createDirectory();
   }
 
-  private void begin(ComposeTarget stack) {
-    target = stack;
+  private boolean isAlone() {
+    return room.equals(OptionalInt.of(1));
+  }
+
+  /** Begins the table, or begins it again. Only the failures that were confirmed stay. */
+  private void begin() {
     trials = DockerCells.of(plan.space(), target, plan.shard(), plan.step(), notes::add);
     tally = new RecoveryTally(trials);
+    settled.removeIf(
+        each -> !each.result().outcome().isFailure() || !trials.cells().contains(each.cell()));
+    settled.forEach(this::count);
+    List<Cell> cells =
+        new ArrayList<>(DockerCells.inOrder(trials, target.stack(), plan.bounds().seeds()));
+    settled.forEach(each -> cells.remove(each.cell()));
     planner =
         new TablePlanner(
-            trials, plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT), this);
+            trials,
+            cells,
+            plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT),
+            this);
     place =
         new DockerPlace(
             Trial.named("table")
@@ -98,7 +118,9 @@ final class DockerSearch implements TablePlanner.Listener {
                 .store(plan.store())
                 .origin(plan.commands().search())
                 .plan(),
-            trials);
+            trials,
+            copies,
+            room);
   }
 
   ClusterSearch.Result run() throws TrialException, IOException {
@@ -110,13 +132,18 @@ final class DockerSearch implements TablePlanner.Listener {
         "starting %s on Docker; faults hit %s"
             .formatted(target.files(), String.join(", ", tally.table().services())));
     save(false, List.of());
-    try {
-      while (tally.unfit().isEmpty() && planner.needsCopy()) {
-        place.run(new Copy());
-      }
-    } catch (TrialException e) {
-      boolean isStopped = e.kind() == TrialException.Kind.INTERRUPTED;
-      save(!isStopped, isStopped ? List.of() : List.of(Secrets.masked(e.getMessage())));
+    try (copies) {
+      Optional<TableRun.Unfit> unfit;
+      do {
+        unfit = new TableRun(planner, place, this).run();
+      } while (unfit.filter(this::beginsAgain).isPresent());
+      unfit.ifPresent(this::count);
+    } catch (TrialException | IOException | RuntimeException e) {
+      boolean isStopped =
+          e instanceof TrialException trial && trial.kind() == TrialException.Kind.INTERRUPTED;
+      save(
+          !isStopped,
+          isStopped ? List.of() : List.of(Secrets.masked(String.valueOf(e.getMessage()))));
       throw e;
     }
     long nanos = System.nanoTime() - startNanos;
@@ -125,80 +152,87 @@ final class DockerSearch implements TablePlanner.Listener {
     }
     notes.addAll(failures.notes());
     return new ClusterSearch.Result(
-        save(true, List.of()),
+        save(!end.interrupted().getAsBoolean(), List.of()),
         plan.space(),
         new ExplorationProgress(
-            tried, 0, 0, nanos, 0, failed, List.of(), Coverage.NONE, Optional.empty()),
+            settled.size(), 0, 0, nanos, 0, failed(), List.of(), Coverage.NONE, Optional.empty()),
         Map.of(),
         Optional.empty(),
-        tried == 0 && tally.unfit().isEmpty(),
+        settled.isEmpty() && tally.unfit().isEmpty(),
         tally.unfit());
   }
 
-  /** One start of the stack. */
-  private final class Copy implements Place.Work {
-    private final List<Job> passed = new ArrayList<>();
-
-    @Override
-    public void say(String words) {
-      progress.say(words);
+  /** Begins the table again if a service has turned out to be a job, or copies may be the cause. */
+  private boolean beginsAgain(TableRun.Unfit unfit) {
+    Optional<ComposeTarget> withJobs =
+        target.withNewJobs(unfit.result().details().jobs(), this::note);
+    if (withJobs.isPresent()) {
+      target = withJobs.get();
+    } else if (unfit.wasAmongCopies() && mayBeDisturbed(unfit.result())) {
+      copies.runAlone();
+      useOneCopy(
+          "the tests could not judge beside other copies. They may keep state on this machine that fits only one, or the machine may be too small: "
+              + unfit.result().words());
+    } else if (copies.runAlone()) {
+      useOneCopy(
+          "the tests may need a container_name, which only one can have: "
+              + unfit.result().words());
+    } else {
+      return false;
     }
+    begin();
+    changed();
+    return true;
+  }
 
-    @Override
-    public void working(String activity) {
-      progress.working(activity);
-    }
+  /** Only tests on the host could pass because they reach another copy. */
+  private boolean mayBeDisturbed(RecoveryResult unfit) {
+    return unfit.outcome() != RecoveryResult.Outcome.CANNOT_FAIL
+        || target.suite().orElseThrow().usesHost();
+  }
 
-    @Override
-    public void started(Baseline baseline) {
-      if (tried == 0 && planner.suspicions().isEmpty()) {
-        Duration time = DockerCells.leastTime(trials, trials.cells(), baseline);
-        progress.endsIn(time);
-        say(
-            "the tests pass in %s; the table needs about %s for %s, plus the time that services take to come back"
-                .formatted(
-                    Phrases.seconds(baseline.runNanos()),
-                    Phrases.count(time.toMinutes() + 1, "minute"),
-                    Phrases.count(trials.cells().size(), "cell")));
-      }
-    }
+  private void useOneCopy(String why) {
+    room = OptionalInt.of(1);
+    note(DockerPlace.oneCopy(why));
+  }
 
-    @Override
-    public void observed(Observation run) {
-      run.testError().ifPresent(any -> planner.testsFailed());
-    }
+  private void count(TableRun.Unfit unfit) {
+    unfit
+        .cell()
+        .ifPresentOrElse(
+            cell -> count(new Settled(cell, unfit.result(), false)),
+            () -> tally.addFailedStart(unfit.result().words()));
+  }
 
-    @Override
-    public Optional<Job> next() {
-      return planner.next(passed);
-    }
+  private Optional<RecoveryCell> count(Settled each) {
+    return tally.add(trials.cells().indexOf(each.cell()), each.result(), each.tookEffect());
+  }
 
-    @Override
-    public void learn(Report report) {
-      passed.add(report.job());
-      if (!report.result().outcome().isUnfit()) {
-        planner.learn(report);
-      } else if (!beginsAgain(report.result())) {
-        tally.add(trials.cells().indexOf(planner.presentCell()), report.result(), false);
-      }
-      if (end.hasPassed()
-          || tried >= plan.bounds().seeds()
-          || failures.failingBuild() >= plan.bounds().stopAfter()) {
-        planner.takeNoMoreCells();
-      }
+  private long failed() {
+    return settled.stream().filter(each -> each.result().outcome().isFailure()).count();
+  }
+
+  @Override
+  public void settled(Cell cell, RecoveryResult result, Report trial) {
+    if (result.outcome().isFailure()) {
       try {
-        save(false, List.of());
+        failures.add(
+            place.scenario(trial.job().steps()),
+            trial.run().orElseThrow(),
+            result.details().diagnoses());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+    } else if (!result.outcome().isPass()) {
+      notes.add(
+          "This repeats the unclear trial of %s: %s%s"
+              .formatted(
+                  cell.name(),
+                  Shell.ordeal("replay", trial.run().orElseThrow().run().path()),
+                  ComposeTarget.hostOf(target).orElseThrow().storedOptions()));
     }
-
-    @Override
-    public void failedToStart(RecoveryResult why) {
-      if (!beginsAgain(why)) {
-        tally.addFailedStart(why.words());
-      }
-    }
+    settled.add(new Settled(cell, result, trial.tookEffect()));
+    count(settled.get(settled.size() - 1)).ifPresent(progress::filled);
   }
 
   @Override
@@ -206,44 +240,44 @@ final class DockerSearch implements TablePlanner.Listener {
     progress.say(words);
   }
 
-  /** Begins the table again if a service has turned out to be a job. */
-  private boolean beginsAgain(RecoveryResult unfit) {
-    Optional<ComposeTarget> next =
-        target.withNewJobs(
-            unfit.details().jobs(),
-            note -> {
-              notes.add(note);
-              progress.say(note);
-            });
-    next.ifPresent(this::begin);
-    return next.isPresent();
+  @Override
+  public void note(String words) {
+    notes.add(words);
+    progress.say("note: " + words);
   }
 
   @Override
-  public void settled(Cell cell, RecoveryResult result, Report trial) {
-    if (result.outcome().isFailure()) {
-      failed++;
-      TrialResult run = trial.run().orElseThrow();
-      try {
-        failures.add(place.scenario(trial.job().steps()), run, result.details().diagnoses());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    } else if (!result.outcome().isPass()) {
-      notes.add(
-          "This repeats the unclear trial of %s, %s: %s%s"
-              .formatted(
-                  cell.service().name(),
-                  cell.fault().words(),
-                  Shell.ordeal("replay", trial.run().orElseThrow().run().path()),
-                  ComposeTarget.hostOf(target).orElseThrow().storedOptions()));
+  public void working(String activity) {
+    progress.working(activity);
+  }
+
+  @Override
+  public void endsIn(Duration time) {
+    progress.endsIn(time);
+  }
+
+  @Override
+  public boolean takesCells() {
+    return !end.hasPassed();
+  }
+
+  @Override
+  public boolean hasEnough() {
+    return failures.failingBuild() >= plan.bounds().stopAfter() || end.interrupted().getAsBoolean();
+  }
+
+  @Override
+  public void changed() {
+    try {
+      save(false, List.of());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    tried++;
-    faults.merge(cell.fault().fault(), 1L, Long::sum);
-    tally.add(trials.cells().indexOf(cell), result, trial.tookEffect()).ifPresent(progress::filled);
   }
 
   private SearchPage save(boolean hasEnded, List<String> errors) throws IOException {
+    SortedMap<String, Long> faults = new TreeMap<>();
+    settled.forEach(each -> faults.merge(each.cell().fault().fault(), 1L, Long::sum));
     SearchPage page =
         new SearchPage(
             new SearchRecord(
@@ -254,9 +288,9 @@ final class DockerSearch implements TablePlanner.Listener {
                 (System.nanoTime() - startNanos) / 1_000_000,
                 failures.entries(directory),
                 new Tried(
-                    tried,
-                    failed,
-                    new TreeMap<>(faults),
+                    settled.size(),
+                    failed(),
+                    faults,
                     new TreeSet<>(),
                     new TreeSet<>(),
                     List.of(),

@@ -21,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -47,6 +48,9 @@ public record SearchPlan(
     Set<String> gone,
     Path store,
     Commands commands) {
+  /** The bound of threads that sets no limit, as on Docker, where the machine's size decides. */
+  public static final int ANY_THREADS = Integer.MAX_VALUE;
+
   /** How the time of the bounds applies. */
   public enum Ending {
     /** It limits the trials, and shrinking comes on top. */
@@ -98,6 +102,11 @@ public record SearchPlan(
         gone,
         store,
         commands);
+  }
+
+  /** Returns the number of copies of a stack on Docker, unless the machine is to decide. */
+  OptionalInt copies() {
+    return bounds.threads() == ANY_THREADS ? OptionalInt.empty() : OptionalInt.of(bounds.threads());
   }
 
   public boolean isOnDocker() {

@@ -47,17 +47,6 @@ public record PortMapping(Optional<String> published, String target, String prot
     return published.map(PortMapping::numbers).orElse(List.of());
   }
 
-  /**
-   * Returns the entries that publish it to this machine only. A port that the engine chooses stays
-   * on IPv4, since it would get another number for each address.
-   */
-  public List<String> onLoopback(boolean hasIpv6) {
-    String ports = ":" + published.orElse("") + ":" + target + "/" + protocol;
-    return hasIpv6 && publishedPorts().size() == targets().size()
-        ? List.of("127.0.0.1" + ports, "[::1]" + ports)
-        : List.of("127.0.0.1" + ports);
-  }
-
   /** Returns its entries for {@code expose}, one for each port of a range. */
   public List<String> exposed() {
     return targets().stream().map(port -> port + (isTcp() ? "" : "/" + protocol)).toList();

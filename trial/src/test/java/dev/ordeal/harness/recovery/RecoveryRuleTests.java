@@ -42,6 +42,8 @@ class RecoveryRuleTests {
     private long now;
     private long faultAt;
     private int runs;
+    private long waited;
+    private Optional<String> known = Optional.empty();
 
     MadeUp(Predicate<MadeUp> passes) {
       this.passes = passes;
@@ -65,7 +67,9 @@ class RecoveryRuleTests {
               baseline(),
               new RecoveryRule.Faults(0, 0, List.of(), List.of(), false),
               LIMIT,
+              Patience.FULL,
               SERVICES,
+              () -> known,
               false));
     }
 
@@ -76,11 +80,13 @@ class RecoveryRuleTests {
     private RecoveryResult follow(Rule rule) {
       while (true) {
         runs++;
+        now += waited;
         Rule.Next next =
             rule.after(
                 new Observation(
                     now,
                     now + run,
+                    waited,
                     passes.test(this) ? Optional.empty() : Optional.of("failed"),
                     output.apply(this),
                     exits.apply(this)));
@@ -276,5 +282,40 @@ class RecoveryRuleTests {
     assertThat(quick.contradicts(RecoveryResult.of(Outcome.UNCLEAR, ""), LIMIT)).isTrue();
     assertThat(List.of(Outcome.LOST, Outcome.DOUBLED, Outcome.DOWNTIME))
         .allMatch(seen -> late.contradicts(RecoveryResult.of(seen, ""), LIMIT));
+  }
+
+  @Test
+  void waiting_for_a_turn_is_no_time_to_recover() {
+    MadeUp stack = new MadeUp(any -> true);
+    stack.waited = LIMIT.toNanos() + SECOND;
+
+    RecoveryResult result = stack.judge();
+
+    assertThat(result.millis()).isZero();
+    assertThat(result.details().marks()).isEmpty();
+    assertThat(result.details().caveats()).singleElement().asString().contains("--threads 1");
+  }
+
+  @Test
+  void a_service_that_is_known_to_be_stuck_is_restarted_first_after_the_whole_wait() {
+    String last = SERVICES.get(SERVICES.size() - 1);
+    MadeUp stack = new MadeUp(each -> each.isUpAgain(last));
+    stack.known = Optional.of(last);
+
+    RecoveryResult result = stack.judge();
+
+    assertThat(result.cause()).isEqualTo("no recovery without a restart of " + last);
+    assertThat(result.millis()).isGreaterThan(2 * LIMIT.toMillis());
+    assertThat(stack.restartedAt).containsOnlyKeys(last);
+    assertThat(stack.faultAt).as("the fault was not repeated").isZero();
+  }
+
+  @Test
+  void a_service_that_is_known_to_be_stuck_is_not_blamed_if_its_restart_does_not_help() {
+    MadeUp stack = new MadeUp(each -> each.isUpAgain(SERVICES.get(0)));
+    stack.known = Optional.of(SERVICES.get(SERVICES.size() - 1));
+
+    assertThat(stack.judge().cause())
+        .isEqualTo("no recovery without a restart of " + SERVICES.get(0));
   }
 }

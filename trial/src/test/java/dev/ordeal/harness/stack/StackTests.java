@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,21 +30,18 @@ class StackTests {
       delimiter = '|',
       textBlock =
           """
-  80                                | 127.0.0.1::80/tcp | false
-  "91-99:80"                        | 127.0.0.1:91-99:80/tcp | false
-  "0.0.0.0:81:80"                   | 127.0.0.1:81:80/tcp | true
-  "[::]:91-92:81-82/udp"            | 127.0.0.1:91-92:81-82/udp | true
-  {"target": 80, "published": "81"} | 127.0.0.1:81:80/tcp | true
+  80                                | []       | [80]     | true
+  "91-93:80"                        | [91, 92, 93] | [80] | true
+  "0.0.0.0:81:80"                   | [81]     | [80]     | true
+  "[::]:91-92:81-82/udp"            | [91, 92] | [81, 82] | false
+  {"target": 80, "published": "81"} | [81]     | [80]     | true
   """)
-  void each_form_of_a_port_is_published_on_loopback_only(
-      String entry, String expected, boolean isFixed) throws IOException {
+  void each_form_of_a_port_is_read(String entry, String published, String targets, boolean isTcp)
+      throws IOException {
     PortMapping port = PortMapping.of(Json.JSON.readTree(entry));
 
-    assertThat(port.onLoopback(/* hasIpv6= */ false)).containsExactly(expected);
-    assertThat(port.onLoopback(/* hasIpv6= */ true))
-        .isEqualTo(
-            isFixed
-                ? List.of(expected, expected.replace("127.0.0.1", "[::1]"))
-                : List.of(expected));
+    assertThat(port.publishedPorts()).hasToString(published);
+    assertThat(port.targets()).hasToString(targets);
+    assertThat(port.isTcp()).isEqualTo(isTcp);
   }
 }

@@ -14,6 +14,7 @@ import dev.ordeal.harness.recovery.Rule;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.SetupRule;
 import dev.ordeal.harness.recovery.StartRule;
+import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.TestSuite;
@@ -33,6 +34,8 @@ import java.util.function.Consumer;
  * Runs a stack's ordinary tests and restarts its services, as the {@link Rule}s of recovery ask.
  */
 final class RecoveryCheck implements OwnTests {
+  private static final long GLANCE_NANOS = 200_000_000L;
+
   private final TestSuite suite;
   private final Settings settings;
   private RunningTrial trial;
@@ -45,6 +48,13 @@ final class RecoveryCheck implements OwnTests {
   private Optional<Baseline> baseline = Optional.empty();
   private RecoveryListener listener;
   private long lastRunNanos;
+
+  /** How long the runs before the first fault have waited for their turns. */
+  private long waitedAtStartNanos;
+
+  private long lateNanos;
+  private boolean isSuspected;
+  private boolean isOver;
 
   /** Since when the stack is known to work, and the steps that were taken until then. */
   private long soundNanos;
@@ -78,6 +88,9 @@ final class RecoveryCheck implements OwnTests {
         suite
             .items()
             .map(commands -> new ItemClients(trial, history, commands, settings, evidence.stops()));
+    if (!listener.equals(RecoveryListener.NONE)) {
+      endIfUnwanted();
+    }
     if (suite.setup().isEmpty()) {
       start(walk);
       return;
@@ -87,7 +100,8 @@ final class RecoveryCheck implements OwnTests {
             trial.scheduler(),
             history,
             PlacedCheck.of(trial, suite.setup().get()).subList(0, 1),
-            OptionalInt::empty);
+            OptionalInt::empty,
+            listener);
     follow(
         new SetupRule(now(), settings.get(CommandWorkload.SETUP_LIMIT)),
         result -> {
@@ -110,7 +124,8 @@ final class RecoveryCheck implements OwnTests {
             () ->
                 suite.onlyWrites()
                     ? OptionalInt.of(items.orElseThrow().newId())
-                    : OptionalInt.empty());
+                    : OptionalInt.empty(),
+            listener);
     follow(
         new StartRule(now(), settings.get(CommandWorkload.SETUP_LIMIT)),
         result -> started(result, walk));
@@ -118,7 +133,7 @@ final class RecoveryCheck implements OwnTests {
 
   private void started(RecoveryResult result, Optional<Walk> walk) {
     if (result.outcome().isPass()) {
-      baseline = Optional.of(new Baseline(lastRunNanos, exits.watchRunning()));
+      baseline = Optional.of(new Baseline(lastRunNanos, exits.watchRunning(waitedAtStartNanos)));
       soundNanos = now();
       listener.started(baseline.get());
       evidence.beforeFirstFault();
@@ -135,9 +150,11 @@ final class RecoveryCheck implements OwnTests {
     if (step instanceof WalkStep.RunSuite run) {
       tests.run(
           runLimit(),
+          Urgency.HIGH,
           done -> {
             ranInFault(done);
             if (run.waits()) {
+              lateNanos = done.waitedNanos();
               then.run();
             }
           });
@@ -145,16 +162,38 @@ final class RecoveryCheck implements OwnTests {
         then.run();
       }
     } else if (step instanceof WalkStep.WatchSuite watch) {
-      watch(watch, result -> goOn(result, then));
+      watch(watch, result -> goOn(result, Patience.FULL, then));
     } else if (step instanceof WalkStep.AwaitSuite) {
-      awaitRecovery(
-          listener.patience() == Patience.LIMIT ? List.of() : suspects(),
-          result -> goOn(result, then));
+      Patience patience = listener.patience();
+      awaitRecovery(patience, result -> goOn(result, patience, then));
     } else if (hasNewFaults()) {
-      awaitRecovery(suspects(), result -> goOn(result, this::runWhileDown));
+      awaitRecovery(Patience.FULL, result -> goOn(result, Patience.FULL, this::runWhileDown));
     } else {
       runWhileDown();
     }
+  }
+
+  /** The faults of a node's links also hit the tests that reach it from the host. */
+  @Override
+  public void taking(WalkStep step) {
+    Containers containers = (Containers) trial.deployment();
+    if (step instanceof WalkStep.Out out && out.way() == WalkStep.Way.CUT) {
+      out.nodes().forEach(node -> containers.hinderHost(node, true, 0));
+    } else if (step instanceof WalkStep.Slow slow && slow.part() == WalkStep.Part.LINKS) {
+      slow.nodes().forEach(node -> containers.hinderHost(node, false, slow.nanos()));
+    } else if (step instanceof WalkStep.Back || step instanceof WalkStep.Fast) {
+      (step instanceof WalkStep.Back ? step.nodes() : trial.deployment().cluster().nodes())
+          .forEach(node -> containers.hinderHost(node, false, 0));
+    }
+    if (!(step instanceof WalkStep.Wait)) {
+      lateNanos = 0;
+    }
+  }
+
+  /** A fault must not last longer because the run in its middle has waited for its turn. */
+  @Override
+  public long lateNanos() {
+    return lateNanos;
   }
 
   /** Where downtime is forbidden and no clients write, a run of the tests must meet the stop. */
@@ -167,8 +206,11 @@ final class RecoveryCheck implements OwnTests {
         };
     if (items.isEmpty() && settings.get(CommandWorkload.NO_DOWNTIME) && tests.isIdle()) {
       evidence.aimedAtStop(baseline.orElseThrow().runNanos());
-      tests.run(runLimit(), this::ranInFault);
-      trial.scheduler().schedule(now() + baseline.orElseThrow().runNanos() / 2, counted);
+      tests.run(
+          runLimit(),
+          Urgency.HIGH,
+          () -> trial.scheduler().schedule(now() + baseline.orElseThrow().runNanos() / 2, counted),
+          this::ranInFault);
     } else {
       counted.run();
     }
@@ -188,8 +230,10 @@ final class RecoveryCheck implements OwnTests {
     items.ifPresentOrElse(clients -> clients.start(then), then);
   }
 
-  private void awaitRecovery(List<String> suspects, Consumer<RecoveryResult> then) {
-    tests.whenIdle(() -> follow(recovery(suspects), result -> judgeItems(result, then)));
+  private void awaitRecovery(Patience patience, Consumer<RecoveryResult> then) {
+    isSuspected = false;
+    tests.whenIdle(
+        () -> follow(recovery(patience), Urgency.HIGH, result -> judgeItems(result, then)));
   }
 
   /** Items come first and alone, since the tests are not to blame for a backlog. */
@@ -228,6 +272,7 @@ final class RecoveryCheck implements OwnTests {
   }
 
   private void ranInFault(Observation run) {
+    listener.observed(run);
     runsInFaults.add(run);
     if (!suite.isOfHealth()) {
       evidence.stops().requestEnded(run.beganNanos(), tests::runsOn, run.testError());
@@ -238,8 +283,16 @@ final class RecoveryCheck implements OwnTests {
             && trial.nemesis().changedAtNanos() <= run.beganNanos();
   }
 
-  private void goOn(RecoveryResult plain, Runnable then) {
+  private void goOn(RecoveryResult plain, Patience patience, Runnable then) {
     RecoveryResult result = tell(plain);
+    if (patience == Patience.BRIEF && result.outcome() == RecoveryResult.Outcome.BROKEN) {
+      record(
+          RecoveryResult.of(
+              RecoveryResult.Outcome.UNCLEAR,
+              "This copy only looked for the stuck service, and waited too briefly for a verdict. "
+                  + result.words()));
+      return;
+    }
     if (!result.outcome().isPass()) {
       record(result);
       return;
@@ -273,7 +326,10 @@ final class RecoveryCheck implements OwnTests {
     }
     trial
         .scheduler()
-        .execute(() -> tests.run(runLimit(), run -> end(ControlRule.whileDown(run, stopped))));
+        .execute(
+            () ->
+                tests.run(
+                    runLimit(), Urgency.USUAL, run -> end(ControlRule.whileDown(run, stopped))));
   }
 
   /** The final phase would wait for the nodes, and so hide how long the recovery takes. */
@@ -284,8 +340,10 @@ final class RecoveryCheck implements OwnTests {
 
   @Override
   public void conclude() {
-    if (hasNewFaults()) {
-      awaitRecovery(suspects(), this::end);
+    if (!listener.isWanted()) {
+      endIfUnwanted();
+    } else if (hasNewFaults()) {
+      awaitRecovery(Patience.FULL, this::end);
     } else if (checked.isPresent() && newSteps().isEmpty()) {
       record(checked.get());
     } else {
@@ -293,11 +351,27 @@ final class RecoveryCheck implements OwnTests {
     }
   }
 
+  private void endIfUnwanted() {
+    if (listener.isWanted()) {
+      trial.scheduler().schedule(now() + GLANCE_NANOS, this::endIfUnwanted);
+    } else if (!isOver) {
+      checked
+          .filter(any -> !hasNewFaults() && runsInFaults.stream().allMatch(Observation::isGood))
+          .ifPresentOrElse(
+              this::record,
+              () ->
+                  end(
+                      RecoveryResult.of(
+                          RecoveryResult.Outcome.UNCLEAR,
+                          "The search no longer needed this copy, and ended it early.")));
+    }
+  }
+
   private boolean hasNewFaults() {
     return trial.nemesis().changedAtNanos() >= soundNanos;
   }
 
-  private Rule recovery(List<String> suspects) {
+  private Rule recovery(Patience patience) {
     RecoveryRule.Faults faults =
         new RecoveryRule.Faults(
             soundNanos,
@@ -309,7 +383,9 @@ final class RecoveryCheck implements OwnTests {
         baseline.orElseThrow(),
         faults,
         settings.get(CommandWorkload.RECOVERY_LIMIT),
-        suspects,
+        patience,
+        suspects(),
+        listener::knownStuck,
         suite.isOfHealth());
   }
 
@@ -335,8 +411,13 @@ final class RecoveryCheck implements OwnTests {
   }
 
   private void follow(Rule rule, Consumer<RecoveryResult> then) {
+    follow(rule, Urgency.USUAL, then);
+  }
+
+  private void follow(Rule rule, Urgency urgency, Consumer<RecoveryResult> then) {
     tests.run(
         runLimit(),
+        urgency,
         run -> {
           Optional<String> interference =
               ((Containers) trial.deployment()).interference(baseline.isEmpty());
@@ -345,16 +426,30 @@ final class RecoveryCheck implements OwnTests {
             return;
           }
           lastRunNanos = run.endedNanos() - run.beganNanos();
+          waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
           Observation seen = run.with(exits.look());
           listener.observed(seen);
           Rule.Next next = rule.after(seen);
           evidence.observed(rule, seen, next);
+          if (rule instanceof RecoveryRule recovery) {
+            tellOf(recovery);
+          }
           if (next instanceof Rule.Done done) {
             then.accept(done.result());
           } else {
-            carryOut(next, () -> follow(rule, then));
+            boolean isLong = rule instanceof RecoveryRule recovery && recovery.isWaitingLong();
+            carryOut(next, () -> follow(rule, isLong ? Urgency.LOW : Urgency.USUAL, then));
           }
         });
+  }
+
+  private void tellOf(RecoveryRule rule) {
+    if (!isSuspected && !listener.equals(RecoveryListener.NONE)) {
+      Optional<List<String>> suspicion = rule.suspicion(evidence::logs);
+      isSuspected = suspicion.isPresent();
+      suspicion.ifPresent(listener::suspected);
+    }
+    rule.stuckService().ifPresent(listener::foundStuck);
   }
 
   private void carryOut(Rule.Next next, Runnable then) {
@@ -392,7 +487,10 @@ final class RecoveryCheck implements OwnTests {
   }
 
   private void record(RecoveryResult result) {
-    history.recovered(result);
-    driver.endTrial();
+    if (!isOver) {
+      isOver = true;
+      history.recovered(result);
+      driver.endTrial();
+    }
   }
 }

@@ -108,7 +108,7 @@ final class RecoveryEvidence {
   RecoveryResult complete(
       RecoveryResult plain, List<WalkStep> steps, long soundNanos, Optional<ItemClients> items) {
     RecoveryResult result = plain.outcome().isPass() ? stops.judge(plain, forbidsDowntime) : plain;
-    List<String> caveats = new ArrayList<>();
+    List<String> caveats = new ArrayList<>(plain.details().caveats());
     if (result.outcome().isPass() && forbidsDowntime) {
       Optional<String> lack = stops.lackOfRequests();
       if (lack.isPresent() && areTestsTooQuick) {
@@ -144,16 +144,20 @@ final class RecoveryEvidence {
     return result.with(details);
   }
 
-  private Diagnosis diagnosis(
-      RecoveryResult result, List<WalkStep> steps, long soundNanos, Optional<ItemClients> items) {
+  Map<String, List<Containers.LogEntry>> logs() {
     Map<String, List<Containers.LogEntry>> logs = new TreeMap<>();
     containers.containers().forEach(each -> logs.computeIfAbsent(each.service(), containers::log));
+    return logs;
+  }
+
+  private Diagnosis diagnosis(
+      RecoveryResult result, List<WalkStep> steps, long soundNanos, Optional<ItemClients> items) {
     FailedRun run =
         new FailedRun(
             trial.target(),
             steps,
             trial.nemesis().firstChangeSince(soundNanos),
-            logs,
+            logs(),
             discarded,
             result);
     return switch (result.outcome()) {

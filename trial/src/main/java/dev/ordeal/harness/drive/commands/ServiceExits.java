@@ -27,13 +27,14 @@ final class ServiceExits {
     }
   }
 
-  /** Watches all services that run now, and returns how long each has run. */
-  Map<String, Long> watchRunning() {
+  /** Watches all services that run now, and returns how long each has run, less a wait. */
+  Map<String, Long> watchRunning(long waitedNanos) {
     Map<String, Long> upNanos = new TreeMap<>();
     for (int i = 0; i < before.size(); i++) {
       if (before.get(i).life() == Containers.Life.RUNNING) {
         watched.set(i);
-        upNanos.merge(before.get(i).service(), before.get(i).upNanos(), Math::max);
+        upNanos.merge(
+            before.get(i).service(), Math.max(0, before.get(i).upNanos() - waitedNanos), Math::max);
       }
     }
     return upNanos;

@@ -7,6 +7,14 @@ import dev.ordeal.harness.walk.WalkStep;
 public interface StepRunner {
   void take(WalkStep step, Runnable then);
 
+  /** Hears of each step of the walk before it is taken. */
+  default void taking(WalkStep step) {}
+
+  /** Returns by how much a wait must be shorter, because the step before it has begun late. */
+  default long lateNanos() {
+    return 0;
+  }
+
   /** Hears that a node is about to be stopped gracefully, which {@code stop} does. */
   default void stopping(String node, Runnable stop) {
     stop.run();

@@ -1,6 +1,8 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryListener;
+import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.nemesis.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,6 +23,7 @@ final class SuiteRunner {
   private final CommandHistory history;
   private final List<PlacedCheck> parts;
   private final Supplier<OptionalInt> ids;
+  private final RecoveryListener turns;
   private final Deque<Runnable> queue = new ArrayDeque<>();
 
   /** Creates a runner; {@code ids} gives each command its {@code $ID}, if it needs one. */
@@ -28,7 +31,9 @@ final class SuiteRunner {
       Scheduler scheduler,
       CommandHistory history,
       List<PlacedCheck> parts,
-      Supplier<OptionalInt> ids) {
+      Supplier<OptionalInt> ids,
+      RecoveryListener turns) {
+    this.turns = turns;
     this.scheduler = scheduler;
     this.history = history;
     this.parts = parts;
@@ -36,23 +41,48 @@ final class SuiteRunner {
   }
 
   /** Runs the tests once earlier runs have ended. A command that exceeds the limit is killed. */
-  void run(Duration limit, Consumer<Observation> then) {
+  void run(Duration limit, Urgency urgency, Consumer<Observation> then) {
+    run(limit, urgency, () -> {}, then);
+  }
+
+  /** Does the same, and says when the run has begun. */
+  void run(Duration limit, Urgency urgency, Runnable begun, Consumer<Observation> then) {
     enqueue(
         () -> {
-          long began = scheduler.now();
-          runFrom(
-              0,
-              limit,
-              (output, error) -> {
-                next();
-                then.accept(
-                    new Observation(
-                        began,
-                        scheduler.now(),
-                        error,
-                        output.substring(Math.max(0, output.length() - KEPT_CHARS)),
-                        List.of()));
-              });
+          long due = scheduler.now();
+          Runnable run =
+              () -> {
+                runNow(due, limit, then);
+                begun.run();
+              };
+          if (usesHost()) {
+            turns.awaitTurn(urgency, () -> scheduler.execute(run));
+          } else {
+            run.run();
+          }
+        });
+  }
+
+  private boolean usesHost() {
+    return parts.stream().anyMatch(part -> part.container().isEmpty());
+  }
+
+  private void runNow(long dueNanos, Duration limit, Consumer<Observation> then) {
+    long began = scheduler.now();
+    runFrom(
+        0,
+        limit,
+        (output, error) -> {
+          turns.endTurn();
+          next();
+          then.accept(
+              new Observation(
+                  began,
+                  scheduler.now(),
+                  began - dueNanos,
+                  error,
+                  output.substring(Math.max(0, output.length() - KEPT_CHARS)),
+                  List.of()));
         });
   }
 

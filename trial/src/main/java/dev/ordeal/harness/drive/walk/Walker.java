@@ -216,6 +216,7 @@ public final class Walker implements Walk.Position {
             ? Optional.of(traps.set(step))
             : Optional.empty();
     taken.add(new Taken(step, nowNanos(), cost(), trap));
+    commands.ifPresent(tests -> tests.taking(step));
     noteOut();
     if (step instanceof WalkStep.Operate || step instanceof WalkStep.Recreate) {
       recovering.noteOut(step.nodes(), nowNanos());
@@ -244,7 +245,8 @@ public final class Walker implements Walk.Position {
     } else if (step instanceof WalkStep.Fast) {
       faults.fast(then);
     } else if (step instanceof WalkStep.Wait wait) {
-      trial.scheduler().schedule(trial.recorder().schedulerTime(later(wait.nanos())), then);
+      long nanos = Math.max(0, wait.nanos() - commands.map(StepRunner::lateNanos).orElse(0L));
+      trial.scheduler().schedule(trial.recorder().schedulerTime(later(nanos)), then);
     } else if (step instanceof WalkStep.AwaitElection) {
       awaitElection(step.nodes(), then);
     } else if (step instanceof WalkStep.PauseClients pause) {

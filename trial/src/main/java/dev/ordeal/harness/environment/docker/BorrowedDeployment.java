@@ -150,6 +150,13 @@ final class BorrowedDeployment implements Deployment, Containers {
   }
 
   @Override
+  public void hinderHost(String node, boolean isCut, long delayNanos) {
+    commands
+        .flatMap(CommandContainers::host)
+        .ifPresent(host -> host.hinder(processes.get(node).container(), isCut, delayNanos));
+  }
+
+  @Override
   public void killForGood(String service) {
     for (CommandContainer each : containers) {
       if (each.service().equals(service)) {

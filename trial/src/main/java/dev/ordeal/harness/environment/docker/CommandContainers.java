@@ -13,15 +13,15 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.simulator.Architecture;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -153,38 +153,48 @@ final class CommandContainers implements AutoCloseable {
     }
   }
 
+  /** Holds the stack's ports unless an earlier copy has, and refuses if one is in use. */
+  HostPorts holdPorts(StackCopies copies, Stack written) throws EnvironmentException {
+    try {
+      return copies.ports(project.client(), written);
+    } catch (IOException e) {
+      throw new EnvironmentException("cannot hold the published ports: " + e.getMessage(), e);
+    }
+  }
+
   /**
    * Gives the services their ports and container names again, for commands on this machine.
    *
    * @param written the stack before it was set apart from the user's
    */
   void openToHost(
-      ComposeFile file, ComposeConfig config, Stack written, UsersCopy users, EngineEndpoint engine)
+      ComposeFile file,
+      ComposeConfig config,
+      Stack written,
+      UsersCopy users,
+      EngineEndpoint engine,
+      StackCopies copies)
       throws EnvironmentException {
-    boolean hasIpv6 = hasIpv6Loopback();
+    Map<String, String> names = new TreeMap<>();
     for (ComposeService service : written.services()) {
-      ObjectNode keys = config.services().get(service.name());
-      service.ports().stream()
-          .flatMap(port -> port.onLoopback(hasIpv6).stream())
-          .distinct()
-          .forEach(keys.putArray("ports")::add);
+      HostPorts.publish(service, config.services().get(service.name()));
       service
           .text("container_name")
           .filter(name -> !users.hasName(name))
-          .ifPresent(name -> keys.put("container_name", name));
+          .ifPresent(name -> names.put(service.name(), name));
+    }
+    List<String> withheld = new ArrayList<>(names.values());
+    if (copies.allowsNames(withheld)) {
+      names.forEach((service, name) -> config.services().get(service).put("container_name", name));
+      withheld.clear();
     }
     try {
-      host = Optional.of(new HostCommands(file, config, project, engine));
+      host =
+          Optional.of(
+              new HostCommands(
+                  file, config, project, engine, holdPorts(copies, written), withheld));
     } catch (IOException e) {
       throw noFolder(e);
-    }
-  }
-
-  private static boolean hasIpv6Loopback() {
-    try {
-      return NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
-    } catch (IOException noIpv6) {
-      return false;
     }
   }
 

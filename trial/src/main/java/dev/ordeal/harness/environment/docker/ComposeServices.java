@@ -48,6 +48,9 @@ final class ComposeServices {
 
   private final List<String> shared;
 
+  /** Present if ordinary tests judge the stack. */
+  private final Optional<StackCopies> stackCopies;
+
   /** The file's services without those of inactive profiles; known once the nodes are counted. */
   private Set<String> active = Set.of();
 
@@ -62,7 +65,8 @@ final class ComposeServices {
    *
    * @throws IllegalArgumentException with one line if they contradict each other
    */
-  ComposeServices(Map<String, Object> given) {
+  ComposeServices(Map<String, Object> given, Optional<StackCopies> stackCopies) {
+    this.stackCopies = stackCopies;
     SETTINGS.stream().filter(given::containsKey).forEach(key -> settings.put(key, given.get(key)));
     List<String> files = words(DockerEnvironment.COMPOSE);
     file =
@@ -165,6 +169,7 @@ final class ComposeServices {
           .borrow(containers, Optional.empty(), List.of());
     }
     OwnProject own = OwnProject.next(engine.client());
+    stackCopies.ifPresent(all -> all.add(own));
     Optional<CommandContainers> commands = Optional.empty();
     try {
       HelperContainers helpers =
@@ -241,7 +246,7 @@ final class ComposeServices {
       users.get().refuseIfRunning(written);
     }
     if (usesHost) {
-      UsersCopy.refuseUsedPorts(written);
+      commands.get().holdPorts(stackCopies.orElseThrow(), written);
     }
     StackIsolation isolation =
         new StackIsolation(
@@ -267,7 +272,10 @@ final class ComposeServices {
     }
     if (usesHost) {
       commands.get().protect(users.orElseThrow().volumes(volumes));
-      commands.get().openToHost(compose, config, written, users.orElseThrow(), engine);
+      commands
+          .get()
+          .openToHost(
+              compose, config, written, users.orElseThrow(), engine, stackCopies.orElseThrow());
     }
     ObjectNode started = config.root().withObjectProperty("services").retain(active);
     // Other tests would run once beside those that judge.

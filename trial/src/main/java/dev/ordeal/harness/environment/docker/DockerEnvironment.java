@@ -64,6 +64,7 @@ public final class DockerEnvironment implements Environment {
   private final Optional<ComposeServices> compose;
 
   private final Optional<NodeEvents> events;
+  private final Optional<StackCopies> copies;
   private List<Engine> engines;
 
   /** Creates the environment; it searches for an engine on first use. */
@@ -73,18 +74,34 @@ public final class DockerEnvironment implements Environment {
 
   /** Creates an environment that reaches nodes by these routes only. */
   DockerEnvironment(List<NodeAccess.Route> routes) {
-    this(routes, List.of(), Optional.empty(), Optional.empty());
+    this(routes, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   DockerEnvironment(NodeEvents events) {
-    this(List.of(NodeAccess.Route.values()), List.of(), Optional.empty(), Optional.of(events));
+    this(
+        List.of(NodeAccess.Route.values()),
+        List.of(),
+        Optional.empty(),
+        Optional.of(events),
+        Optional.empty());
+  }
+
+  DockerEnvironment(StackCopies copies) {
+    this(
+        List.of(NodeAccess.Route.values()),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(copies));
   }
 
   private DockerEnvironment(
       List<NodeAccess.Route> routes,
       List<EngineAddress> addresses,
       Optional<ComposeServices> compose,
-      Optional<NodeEvents> events) {
+      Optional<NodeEvents> events,
+      Optional<StackCopies> copies) {
+    this.copies = copies;
     this.events = events;
     this.compose = compose;
     this.routes = List.copyOf(routes);
@@ -114,14 +131,19 @@ public final class DockerEnvironment implements Environment {
     all.putAll(settings);
     if (all.keySet().equals(Set.of(ENGINES))) {
       return new DockerEnvironment(
-          routes, EngineAddress.list(String.valueOf(all.get(ENGINES))), Optional.empty(), events);
+          routes,
+          EngineAddress.list(String.valueOf(all.get(ENGINES))),
+          Optional.empty(),
+          events,
+          copies);
     }
     if (!ComposeServices.SETTINGS.containsAll(all.keySet())) {
       throw new IllegalArgumentException(
           "environment docker has either the setting '%s' or some of %s, found %s"
               .formatted(ENGINES, ComposeServices.SETTINGS, all.keySet()));
     }
-    return new DockerEnvironment(routes, List.of(), Optional.of(new ComposeServices(all)), events);
+    return new DockerEnvironment(
+        routes, List.of(), Optional.of(new ComposeServices(all, copies)), events, copies);
   }
 
   @Override

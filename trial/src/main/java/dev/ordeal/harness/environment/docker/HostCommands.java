@@ -19,12 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Runs the user's commands on this machine, so that their calls of Compose reach one trial's
  * project.
  */
-final class HostCommands implements AutoCloseable {
+final class HostCommands implements HostPorts.Copy, AutoCloseable {
   private static final String ADVICE =
       "Ordeal starts and stops the stack: give it only the command that runs the tests, and put other preparations into --set setup=COMMAND.";
 
@@ -32,13 +33,25 @@ final class HostCommands implements AutoCloseable {
   private final WorkDirectory directory;
   private final Path folder;
   private final Map<String, String> variables = new TreeMap<>();
+  private final HostPorts ports;
+  private final Set<String> cut = ConcurrentHashMap.newKeySet();
+  private final Map<String, Long> delayNanos = new ConcurrentHashMap<>();
   private final List<HostProcess> started = new ArrayList<>();
 
   /**
    * Writes the configuration, which may hold passwords, into a folder that only this user can read.
+   *
+   * @param withheld the names of containers in the file that this copy does not have
    */
-  HostCommands(ComposeFile file, ComposeConfig config, OwnProject project, EngineEndpoint engine)
+  HostCommands(
+      ComposeFile file,
+      ComposeConfig config,
+      OwnProject project,
+      EngineEndpoint engine,
+      HostPorts ports,
+      List<String> withheld)
       throws IOException, EnvironmentException {
+    this.ports = ports;
     this.project = project;
     // In the cache, since the temporary folder may not allow programs.
     directory = WorkDirectory.createInCache("tests");
@@ -61,6 +74,8 @@ final class HostCommands implements AutoCloseable {
     Map<String, String> ofScript = new TreeMap<>(variables);
     ofScript.put("ORDEAL_FOLDER", file.folder().toString());
     ofScript.put("ORDEAL_COMPOSE", String.join(" ", ComposeFile.program()));
+    ofScript.put("ORDEAL_NAMES", String.join(" ", withheld));
+    Files.write(folder.resolve("ports"), ports.lines());
     ofScript.put("PATH", System.getenv("PATH"));
     DockerConfig users = DockerConfig.ofThisUser();
     ofScript.put(DockerConfig.FOLDER, users.folder().toAbsolutePath().toString());
@@ -78,6 +93,7 @@ final class HostCommands implements AutoCloseable {
 
   Containers.Execution run(List<String> command) {
     try {
+      ports.leadTo(this);
       List<String> earlier = project.oneOffs();
       HostProcess process =
           new HostProcess(
@@ -92,13 +108,47 @@ final class HostCommands implements AutoCloseable {
     }
   }
 
-  /** Says so if a command has tried to start or stop the stack. */
-  Optional<String> refusal() {
+  @Override
+  public String project() {
+    return project.name();
+  }
+
+  @Override
+  public Set<String> cut() {
+    return cut;
+  }
+
+  @Override
+  public Map<String, Long> delayNanos() {
+    return delayNanos;
+  }
+
+  /** Sets what the connections from this machine to a container's published ports suffer. */
+  void hinder(String container, boolean isCut, long nanos) {
+    if (isCut) {
+      cut.add(container);
+    } else {
+      cut.remove(container);
+    }
+    delayNanos.put(container, nanos);
     try {
-      return Optional.of(
-          "The tests call 'docker compose %s', but %s"
-              .formatted(Files.readString(folder.resolve("refused")).strip(), ADVICE));
-    } catch (IOException nothingRefused) {
+      ports.follow(this);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Says so if a command has tried to start or stop the stack, or has used a withheld name. */
+  Optional<String> refusal() {
+    return noted("refused")
+        .map(verb -> "The tests call 'docker compose %s', but %s".formatted(verb, ADVICE))
+        .or(() -> noted("named").map("The tests call docker with the name %s."::formatted));
+  }
+
+  private Optional<String> noted(String file) {
+    try {
+      return Optional.of(Files.readString(folder.resolve(file)).strip());
+    } catch (IOException nothingNoted) {
       return Optional.empty();
     }
   }
@@ -118,6 +168,7 @@ final class HostCommands implements AutoCloseable {
   public void close() {
     try {
       directory.delete();
+      ports.leave(this);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -7,8 +7,6 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.PortMapping;
 import dev.ordeal.harness.stack.Stack;
-import dev.ordeal.harness.target.HostPort;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -70,20 +68,10 @@ final class UsersCopy {
         .toList();
   }
 
-  static void refuseUsedPorts(Stack stack) throws EnvironmentException {
-    for (ComposeService service : stack.services()) {
-      for (int port :
-          service.ports().stream()
-              .filter(PortMapping::isTcp)
-              .flatMap(each -> each.publishedPorts().stream())
-              .toList()) {
-        if (Stream.of("127.0.0.1", "::1")
-            .anyMatch(host -> Borrower.accepts(new HostPort(host, port), Duration.ZERO))) {
-          throw refusal(
-              "port %s of service %s is in use on this machine".formatted(port, service.name()));
-        }
-      }
-    }
+  static EnvironmentException usedPort(PortMapping port, ComposeService service) {
+    return refusal(
+        "port %s of service %s is in use on this machine, perhaps by another search"
+            .formatted(port.published().orElse(port.target()), service.name()));
   }
 
   private static EnvironmentException refusal(String what) {

@@ -3,14 +3,11 @@ package dev.ordeal.harness.recovery.docker;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.stack.Stack;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.RecoveryTable;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -104,13 +101,16 @@ public final class DockerCells {
             any -> cell.fault() == ServiceFault.REPLACE && target.stack().lendsNamespace(service));
   }
 
-  /** Returns how long some cells take if the stack recovers at once. */
-  public static Duration leastTime(RecoveryTrials trials, List<Cell> cells, Baseline baseline) {
-    long nanos =
-        cells.stream()
-            .flatMap(cell -> trials.steps(cell).stream())
-            .mapToLong(step -> step instanceof WalkStep.Wait wait ? wait.nanos() : 0)
-            .sum();
-    return baseline.watchLength().multipliedBy(cells.size()).plusNanos(nanos);
+  /**
+   * Returns the first cells of a table, the most telling first. Outages find the most and take the
+   * longest, and more can get stuck after a fault of a service that others need.
+   */
+  public static List<Cell> inOrder(RecoveryTrials trials, Stack stack, long most) {
+    return trials.cells().stream()
+        .limit(most)
+        .sorted(
+            Comparator.comparing((Cell cell) -> cell.fault() != ServiceFault.OUTAGE)
+                .thenComparing(cell -> stack.needing(cell.service().name()).isEmpty()))
+        .toList();
   }
 }

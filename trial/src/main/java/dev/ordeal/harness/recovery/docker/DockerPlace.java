@@ -2,9 +2,14 @@ package dev.ordeal.harness.recovery.docker;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.docker.StackCopies;
+import dev.ordeal.harness.environment.docker.StackSize;
 import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.Patience;
+import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.table.Job;
@@ -13,6 +18,8 @@ import dev.ordeal.harness.recovery.table.Report;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
@@ -21,10 +28,79 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 
-/** Runs each copy of a stack as one stored {@link DockerTrial}. */
-public record DockerPlace(TrialPlan plan, RecoveryTrials trials) implements Place {
+/**
+ * Runs each copy of a stack as one stored {@link DockerTrial}.
+ *
+ * @param asked the number of copies, if it is not to follow from the machine
+ */
+public record DockerPlace(
+    TrialPlan plan, RecoveryTrials trials, StackCopies copies, OptionalInt asked) implements Place {
+  /** The tests on the host run one at a time, and Docker has addresses for about 30 networks. */
+  private static final int MOST_COPIES = 8;
+
+  /** The copies leave half of the free memory, since a service grows, and a third of the cores. */
+  private static final double SHARE_OF_MEMORY = 0.5;
+
+  private static final double SHARE_OF_CORES = 0.67;
+
+  /** Says why a stack can have only one copy at a time, whatever the machine. */
+  public static Optional<String> obstacle(ComposeTarget stack) {
+    if (ComposeTarget.hostOf(stack).flatMap(HostAccess::shared).isPresent()) {
+      return Optional.of("several would all use what --share names");
+    }
+    return stack
+        .suite()
+        .flatMap(TestSuite::items)
+        .filter(
+            items ->
+                items.write() instanceof TestSuite.OnHost
+                    || items.lookUp() instanceof TestSuite.OnHost)
+        .map(any -> "items are handed in or looked for on this machine, all the time");
+  }
+
+  public static String oneCopy(String why) {
+    return "Ordeal uses one copy of the stack, since " + why;
+  }
+
+  @Override
+  public Room room() throws IOException {
+    if (asked.equals(OptionalInt.of(1))) {
+      return new Room(1, 1, Optional.empty());
+    }
+    if (copies.keepsClients()) {
+      return one("a program on this machine stays connected to it between two runs of the tests");
+    }
+    if (asked.isPresent()) {
+      return new Room(
+          asked.getAsInt(), Runtime.getRuntime().availableProcessors(), Optional.empty());
+    }
+    StackSize size = copies.size();
+    if (size.bytes() == 0) {
+      return one("Docker does not say how much memory it needs; --threads sets the number");
+    }
+    double byMemory = 1 + SHARE_OF_MEMORY * size.freeBytes() / size.bytes();
+    double byCores = SHARE_OF_CORES * size.engineCores() / size.cores();
+    int room = (int) Math.min(MOST_COPIES, Math.min(byMemory, byCores));
+    return room > 1
+        ? new Room(room, size.engineCores(), Optional.empty())
+        : one(
+            String.format(
+                Locale.ROOT,
+                "it is too large for a second: it uses %d MB with %d MB free, and %.1f of %d cores",
+                size.bytes() >> 20,
+                size.freeBytes() >> 20,
+                size.cores(),
+                size.engineCores()));
+  }
+
+  private static Room one(String why) {
+    return new Room(1, 1, Optional.of(oneCopy(why)));
+  }
+
   public Scenario scenario(List<WalkStep> steps) {
     return new Scenario(plan, List.of(), List.of(), Optional.empty()).withSteps(steps);
   }
@@ -32,7 +108,8 @@ public record DockerPlace(TrialPlan plan, RecoveryTrials trials) implements Plac
   @Override
   public void run(Work work) throws TrialException, IOException {
     Copy copy = new Copy(work);
-    DockerTrial.Ended ended = DockerTrial.run(scenario(trials.inTurn(trials.cells())), copy);
+    DockerTrial.Ended ended =
+        DockerTrial.run(scenario(trials.inTurn(trials.cells())), copy, copies);
     if (ended.run().isPresent() && !copy.taken.isEmpty()) {
       RunDirectory run = ended.run().get().run();
       run.write(
@@ -42,12 +119,13 @@ public record DockerPlace(TrialPlan plan, RecoveryTrials trials) implements Plac
     if (!copy.hasStarted) {
       work.failedToStart(ended.result());
     }
-    copy.job.ifPresent(
-        job -> work.learn(new Report(job, copy.results, copy.tookEffect, ended.run())));
+    copy.job
+        .filter(any -> !copy.results.isEmpty())
+        .ifPresent(job -> work.learn(new Report(job, copy.results, copy.tookEffect, ended.run())));
   }
 
   /** Turns the jobs of a copy into the steps of its trial. */
-  private static final class Copy implements DockerTrial.Guide {
+  private static final class Copy extends ForwardingListener implements DockerTrial.Guide {
     private final Work work;
     private final Deque<WalkStep> rest = new ArrayDeque<>();
     private final List<WalkStep> taken = new ArrayList<>();
@@ -57,7 +135,13 @@ public record DockerPlace(TrialPlan plan, RecoveryTrials trials) implements Plac
     private boolean hasStarted;
 
     Copy(Work work) {
+      super(work);
       this.work = work;
+    }
+
+    @Override
+    public RecoveryListener listener() {
+      return this;
     }
 
     @Override
@@ -109,8 +193,9 @@ public record DockerPlace(TrialPlan plan, RecoveryTrials trials) implements Plac
 
     @Override
     public void observed(Observation run) {
-      if (hasStarted) {
-        work.observed(run);
+      work.observed(run);
+      if (job.filter(Job.OneRun.class::isInstance).isPresent()) {
+        results.add(ControlRule.ofOneRun(run));
       }
     }
 

@@ -9,11 +9,9 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.environment.ShutdownHook;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.docker.StackCopies;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.registry.Registry;
@@ -47,16 +45,20 @@ import java.util.Optional;
  * One start of a stack on Docker, in which it takes the steps of a scenario. Its own tests judge
  * it.
  */
-public final class DockerTrial implements Walk, RecoveryListener, TrialListener {
+public final class DockerTrial extends ForwardingListener implements Walk, TrialListener {
   /** The file of a run with the output of the tests that its verdict quotes. */
   static final String TESTS_LOG = "tests.log";
 
   /** Hears where a trial is, and may choose its steps. */
-  public interface Guide extends RecoveryListener {
+  public interface Guide {
     void say(String words);
 
     /** Hears what the trial waits for. */
     void working(String activity);
+
+    default RecoveryListener listener() {
+      return RecoveryListener.NONE;
+    }
 
     /** Returns the steps to take. They must need no other faults than the scenario's. */
     default Walk.Steps steps(Scenario scenario) {
@@ -78,6 +80,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
 
   private final Scenario scenario;
   private final Guide guide;
+  private final StackCopies copies;
   private final List<RecoveryResult> results = new ArrayList<>();
 
   private Optional<Path> directory = Optional.empty();
@@ -87,7 +90,9 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   private volatile boolean isJvmEnding;
   private volatile boolean isLaunching = true;
 
-  private DockerTrial(Scenario scenario, Guide guide) {
+  private DockerTrial(Scenario scenario, Guide guide, StackCopies copies) {
+    super(guide.listener());
+    this.copies = copies;
     this.scenario = scenario;
     this.guide = guide;
   }
@@ -112,13 +117,20 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
    * @throws TrialException if it is refused or interrupted, or the harness fails
    */
   public static Ended run(Scenario scenario, Guide guide) throws TrialException, IOException {
+    try (StackCopies copies = new StackCopies(/* isAlone= */ true)) {
+      return run(scenario, guide, copies);
+    }
+  }
+
+  static Ended run(Scenario scenario, Guide guide, StackCopies copies)
+      throws TrialException, IOException {
     TestSuite.of(scenario.plan().target())
         .flatMap(suite -> suite.unnamed().or(suite::missingProgram))
         .ifPresent(
             why -> {
               throw new IllegalArgumentException(why);
             });
-    DockerTrial trial = new DockerTrial(scenario, guide);
+    DockerTrial trial = new DockerTrial(scenario, guide, copies);
     try (ShutdownHook hook = new ShutdownHook(trial::stopLaunch)) {
       hook.install();
       return trial.run();
@@ -140,7 +152,7 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
 
   private Ended run() throws TrialException, IOException {
     TrialScript listed = scenario.script();
-    TrialPlan plan = scenario.plan().change().on(new DockerEnvironment()).nemesis(nemesis()).plan();
+    TrialPlan plan = scenario.plan().change().on(copies.environment()).nemesis(nemesis()).plan();
     Optional<String> refusal = TrialLifecycle.refusal(plan, listed);
     if (refusal.isPresent()) {
       throw new TrialException(TrialException.Kind.REFUSED, refusal.get());
@@ -230,11 +242,6 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   }
 
   @Override
-  public Patience patience() {
-    return guide.patience();
-  }
-
-  @Override
   public boolean guesses() {
     return false;
   }
@@ -251,18 +258,13 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
   }
 
   @Override
-  public void started(Baseline baseline) {
-    guide.started(baseline);
-  }
-
-  @Override
   public void observed(Observation run) {
 
     guide.working(
         run.isGood()
             ? "watching whether the tests keep passing"
             : "waiting for the tests to pass: %.200s".formatted(run.problem()));
-    guide.observed(run);
+    super.observed(run);
   }
 
   @Override
@@ -270,6 +272,6 @@ public final class DockerTrial implements Walk, RecoveryListener, TrialListener 
     results.add(result);
 
     tookEffect |= effective;
-    guide.decided(result, effective);
+    super.decided(result, effective);
   }
 }

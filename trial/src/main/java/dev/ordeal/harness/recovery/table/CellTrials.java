@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery.table;
 
+import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.table.Job.Kind;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The trials of one cell so far, and what follows from them. */
 final class CellTrials {
@@ -32,6 +34,9 @@ final class CellTrials {
   /** The cells that its shared copy had served before. */
   private List<Cell> earlier = List.of();
 
+  private final Set<Kind> suspected = EnumSet.noneOf(Kind.class);
+  private boolean isReopened;
+  private Optional<String> evidence = Optional.empty();
   private Optional<Outcome> outcome = Optional.empty();
 
   CellTrials(Cell cell) {
@@ -40,10 +45,6 @@ final class CellTrials {
 
   Cell cell() {
     return cell;
-  }
-
-  String name() {
-    return cell.service().name() + ", " + cell.fault().words();
   }
 
   List<Cell> earlier() {
@@ -77,12 +78,48 @@ final class CellTrials {
     return outcome.filter(shown -> !shown.isPass()).isPresent();
   }
 
+  boolean isConfirmed() {
+    return outcome.filter(Outcome::isFailure).isPresent();
+  }
+
+  /** Notes that a trial is slow to recover, and returns whether that is news of this cell. */
+  boolean suspect(Kind kind, String words) {
+    suspected.add(kind);
+    boolean isNews = evidence.isEmpty();
+    evidence = evidence.or(() -> Optional.of(words));
+    return isNews;
+  }
+
+  boolean wasSuspected() {
+    return evidence.isPresent();
+  }
+
+  boolean isSuspected() {
+    return isOpen() && wasSuspected();
+  }
+
+  /** Returns whether its failure is being seen a second time, which vouches for its service. */
+  boolean isBeingRepeated() {
+    return isSuspected()
+        && Stream.of(Kind.SHARED, Kind.RESTARTS, Kind.AGAIN).anyMatch(begun::contains);
+  }
+
+  /** Returns the trial that it will need if the one that is suspected now goes on failing. */
+  Optional<Kind> likelyNeed() {
+    Kind waiting = hasBegun(Kind.ALONE) ? Kind.ALONE : Kind.SHARED;
+    return Optional.of(waiting == Kind.SHARED ? Kind.ALONE : Kind.RESTARTS)
+        .filter(
+            kind ->
+                suspected.contains(waiting) && !reports.containsKey(waiting) && !hasBegun(kind));
+  }
+
   void add(Kind kind, Report report) {
     reports.put(kind, report);
   }
 
   /** Opens the cell again, since its fault has failed in the trial of a later cell. */
   void reopen(Report failed) {
+    isReopened = true;
     reports.clear();
     begun.retainAll(Set.of(Kind.ALONE));
     begun.add(Kind.ALONE);
@@ -94,23 +131,32 @@ final class CellTrials {
     return Optional.ofNullable(reports.get(kind));
   }
 
-  /** Returns what a shared copy has shown, unless the cell's outcome accounts for it. */
+  /** Returns what a trial has shown, unless the cell's outcome accounts for it. */
   Optional<String> suspicion() {
-    return report(Kind.SHARED)
-        .filter(shared -> !shared.isPass())
-        .map(Report::result)
-        .filter(
-            seen ->
-                outcome.isEmpty()
-                    || (seen.outcome().isFailure()
-                        && !List.of(seen.outcome(), Outcome.UNCLEAR).contains(outcome.get())))
-        .map(seen -> "%s is suspected, and not confirmed: %s".formatted(name(), seen.words()));
+    Optional<String> seen =
+        outcome.isEmpty()
+            ? evidence
+            : report(Kind.SHARED)
+                .map(Report::result)
+                .filter(
+                    once ->
+                        once.outcome().isFailure()
+                            && !List.of(once.outcome(), Outcome.UNCLEAR).contains(outcome.get()))
+                .map(RecoveryResult::words);
+    return seen.map(
+        words -> "%s is suspected, and not confirmed: %s".formatted(cell.name(), words));
   }
 
-  Next next(Duration limit) {
+  /**
+   * Decides from the trials that have ended. Those that were begun early change nothing, unless
+   * they have seen a failure.
+   *
+   * @param needsRepeat whether one failure on a fresh copy is too little
+   */
+  Next next(Duration limit, boolean needsRepeat) {
     Optional<Report> shared = report(Kind.SHARED);
     if (hasBegun(Kind.SHARED) && shared.filter(report -> !report.isPass()).isEmpty()) {
-      return shared.<Next>map(Believe::new).orElse(new Try(Kind.SHARED));
+      return shared.map(this::passed).orElse(new Try(Kind.SHARED));
     }
     if (!reports.containsKey(Kind.ALONE)) {
       return new Try(Kind.ALONE);
@@ -129,16 +175,36 @@ final class CellTrials {
         return new Doubt(shared.get());
       }
     }
-    if (proof.result().outcome() == Outcome.UNCLEAR) {
-      if (!reports.containsKey(Kind.UNDISTURBED)) {
-        return new Try(Kind.UNDISTURBED);
-      }
-      proof =
-          report(Kind.UNDISTURBED)
-              .filter(quiet -> quiet.result().outcome().isFailure())
-              .orElse(proof);
+    if (proof.isPass()) {
+      return passed(proof);
     }
-    return new Believe(proof);
+    if (proof.result().outcome() == Outcome.UNCLEAR) {
+      Report unclear = proof;
+      return report(Kind.UNDISTURBED)
+          .<Next>map(quiet -> new Believe(quiet.result().outcome().isFailure() ? quiet : unclear))
+          .orElse(new Try(Kind.UNDISTURBED));
+    }
+    return shared.isEmpty() && needsRepeat && !isReopened ? repeated(proof) : new Believe(proof);
+  }
+
+  private Next repeated(Report proof) {
+    Kind second = proof.result().outcome() == Outcome.BROKEN ? Kind.RESTARTS : Kind.AGAIN;
+    return report(second)
+        .<Next>map(again -> again.isPass() ? new Doubt(proof) : new Believe(proof))
+        .orElse(new Try(second));
+  }
+
+  /** A pass never hides a failure of another trial, unless that one has waited only briefly. */
+  private Next passed(Report pass) {
+    return reports.entrySet().stream()
+        .filter(
+            each ->
+                each.getValue().result().outcome().isFailure()
+                    && !(each.getKey() == Kind.RESTARTS
+                        && each.getValue().result().outcome() == Outcome.BROKEN))
+        .findFirst()
+        .<Next>map(each -> new Doubt(each.getValue()))
+        .orElse(new Believe(pass));
   }
 
   /** Returns the earlier cell at which a trial has failed before it reached this cell's fault. */

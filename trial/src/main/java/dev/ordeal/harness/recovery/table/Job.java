@@ -23,6 +23,14 @@ public sealed interface Job {
     }
   }
 
+  /** Runs the tests once more on the copy that gets no fault. */
+  record OneRun() implements Job {
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(new WalkStep.RunSuite(true));
+    }
+  }
+
   /** Stops the stack for good. The tests must then fail. */
   record StopAll() implements Job {
     @Override
@@ -36,13 +44,21 @@ public sealed interface Job {
     /** On a copy that serves cell after cell, so that a failure is only a suspicion. */
     SHARED,
     ALONE,
+    /** Beside the long wait of that one, to see the failure again and find the stuck service. */
+    RESTARTS,
+    /** A second time alone, for a failure that no restart can show, such as a loss. */
+    AGAIN,
     /** After the faults that the shared copy had before. */
     AFTER_EARLIER,
     /** With no run of the tests near the fault. */
     UNDISTURBED;
 
     public Patience patience() {
-      return this == SHARED ? Patience.LIMIT : Patience.FULL;
+      return switch (this) {
+        case SHARED -> Patience.LIMIT;
+        case RESTARTS -> Patience.BRIEF;
+        case ALONE, AGAIN, AFTER_EARLIER, UNDISTURBED -> Patience.FULL;
+      };
     }
   }
 }

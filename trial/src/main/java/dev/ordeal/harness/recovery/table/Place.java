@@ -6,16 +6,17 @@ import dev.ordeal.harness.recovery.RecoveryResult;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Where copies of a stack run. */
+/** Where copies of a stack run. Each copy has a thread of its own. */
 public interface Place {
   /** The work of one copy. */
   interface Work extends RecoveryListener {
+    /** Tells the user of a start that fails. */
     void say(String words);
 
     /** Hears what the copy waits for. */
     void working(String activity);
 
-    /** Returns the next job, once the tests pass on the copy. Without one, the copy ends. */
+    /** Waits for the next job, once the tests pass on the copy. Without one, the copy ends. */
     Optional<Job> next();
 
     void learn(Report report);
@@ -23,6 +24,17 @@ public interface Place {
     void failedToStart(RecoveryResult why);
   }
 
+  /**
+   * How many copies can run.
+   *
+   * @param starts how many of them may start at a time
+   * @param limit says what limits them, if that is not the user's choice
+   */
+  record Room(int copies, int starts, Optional<String> limit) {}
+
   /** Starts a fresh copy, has it do jobs until one does not pass, and removes it. */
   void run(Work work) throws TrialException, IOException;
+
+  /** Finds the room from the first copy, on which the tests have passed. */
+  Room room() throws IOException;
 }

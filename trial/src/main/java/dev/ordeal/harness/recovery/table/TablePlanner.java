@@ -1,24 +1,25 @@
 package dev.ordeal.harness.recovery.table;
 
+import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
-import dev.ordeal.harness.recovery.RecoveryTrials.Round;
 import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
- * Decides what runs next for a recovery table: cells, their repeats and controls. It hears how each
- * job has ended, and does no I/O. Not thread-safe.
+ * Decides what runs next for a recovery table: cells, their repeats, the restarts of suspects, and
+ * controls. It hears how each job goes, and does no I/O. Not thread-safe.
+ *
+ * <p>With room for several copies, the first gets no fault. It runs the tests beside the others,
+ * and no failure counts unless they pass there.
  */
 public final class TablePlanner {
   /** Hears what the planner has decided. */
@@ -29,47 +30,27 @@ public final class TablePlanner {
     default void settled(Cell cell, RecoveryResult result, Report trial) {}
   }
 
-  private final RecoveryTrials trials;
-  private final Duration limit;
   private final Listener listener;
-  private final List<CellTrials> cells;
-  private final Set<Cell> failed = new HashSet<>();
-  private final List<WalkStep.WatchSuite> controls = new ArrayList<>();
-  private boolean canTestsFail;
-  private boolean haveTestsFailed;
+  private final TableCells cells;
+  private final Controls controls = new Controls();
+  private final List<Copy> copies = new ArrayList<>();
 
-  /** Whether the tests have missed an outage, and all faults before it. */
-  private boolean doubtsTests;
+  /** The first copy, as long as it has had no fault. */
+  private Optional<Copy> controlCopy = Optional.empty();
 
-  private boolean takesCells = true;
-  private int laterTrial;
+  private int capacity = 1;
+  private boolean hadSeveral;
+  private boolean isStopped;
 
-  /** Plans a table whose stack gets this limit to recover. */
-  public TablePlanner(RecoveryTrials trials, Duration limit, Listener listener) {
-    this.trials = trials;
-    this.limit = limit;
+  /**
+   * Plans a table.
+   *
+   * @param order the cells to try
+   * @param limit the time that the stack gets to recover
+   */
+  public TablePlanner(RecoveryTrials trials, List<Cell> order, Duration limit, Listener listener) {
     this.listener = listener;
-    cells = trials.cells().stream().map(CellTrials::new).toList();
-  }
-
-  /** Begins no further cell. Those that have begun still get all their trials. */
-  public void takeNoMoreCells() {
-    takesCells = false;
-  }
-
-  public void testsFailed() {
-    haveTestsFailed = true;
-  }
-
-  public boolean needsCopy() {
-    return choose(List.of()).isPresent();
-  }
-
-  /** Returns the next job of a copy that has passed these. Without one, the copy is removed. */
-  public Optional<Job> next(List<Job> passed) {
-    Optional<Job> job = choose(passed);
-    job.ifPresent(chosen -> begin(chosen, served(passed)));
-    return job;
+    cells = new TableCells(trials, order, limit);
   }
 
   /**
@@ -78,176 +59,283 @@ public final class TablePlanner {
    */
   public Job.OfCell nextTrial() {
     Job.OfCell job =
-        repeats()
+        cells
+            .repeats()
             .findFirst()
-            .or(() -> waiting().findFirst().map(cell -> job(cell, Kind.ALONE)))
-            .orElseGet(this::laterTrial);
-    begin(job, List.of());
+            .or(() -> cells.waiting().findFirst().map(cell -> cells.job(cell, Kind.ALONE)))
+            .orElseGet(cells::laterTrial);
+    cells.of(job).begin(job.kind(), List.of());
     return job;
-  }
-
-  private Job.OfCell laterTrial() {
-    while (List.of(Round.IDLE, Round.UNDISTURBED).contains(trials.round(laterTrial))
-        || (failed.contains(trials.cell(laterTrial)) && failed.size() < cells.size())) {
-      laterTrial++;
-    }
-    return trial(laterTrial++);
   }
 
   /** Returns the job of a numbered trial on a fresh stack. */
   public Job.OfCell trial(int number) {
-    Kind kind = trials.round(number) == Round.UNDISTURBED ? Kind.UNDISTURBED : Kind.ALONE;
-    return new Job.OfCell(number, kind, job(of(trials.cell(number)), kind).steps());
+    return cells.trial(number);
+  }
+
+  TableCells cells() {
+    return cells;
   }
 
   /** Returns what must pass on a stack without faults, before a trial's result is believed. */
   public List<Job> controlOf(Report trial) {
-    List<Job> jobs = new ArrayList<>();
-    if (controls.stream().noneMatch(each -> each.covers(trial.control()))) {
-      jobs.add(new Job.Control(trial.control()));
+    return controls.missing(trial, isSeveral());
+  }
+
+  /**
+   * Sets how many copies may exist at a time. It can only grow while the first has had no fault.
+   */
+  void setCapacity(int room) {
+    capacity = controlCopy.isPresent() ? room : Math.min(capacity, room);
+  }
+
+  int capacity() {
+    return capacity;
+  }
+
+  private boolean isSeveral() {
+    return capacity > 1;
+  }
+
+  /** Returns whether two copies have existed at once, so that one may have disturbed the other. */
+  boolean hadSeveral() {
+    return hadSeveral;
+  }
+
+  /** Ends all copies, and decides nothing more. */
+  void stop() {
+    isStopped = true;
+    copies.forEach(Copy::end);
+  }
+
+  boolean isOver() {
+    return copies.isEmpty() && (isStopped || isComplete());
+  }
+
+  private boolean isComplete() {
+    return cells.open().findAny().isEmpty()
+        && cells.waiting().findAny().isEmpty()
+        && !needsStopAll();
+  }
+
+  private boolean needsStopAll() {
+    return !controls.canTestsFail() && cells.hasAnyBegun();
+  }
+
+  /** Returns a copy to launch, if there is room and work for one. */
+  Optional<Copy> addCopy(int mostStarting) {
+    long starting = count(Copy.State.STARTING);
+    // A copy that is passing its cell will soon be free for the check that the tests can fail.
+    boolean hasFreeSoon =
+        copies.stream()
+            .anyMatch(
+                each -> each.trial().filter(job -> !cells.of(job).wasSuspected()).isPresent());
+    long work =
+        forFreshCopies().size()
+            + cells.waiting().count()
+            + (needsStopAll() && !runs(Job.StopAll.class::isInstance) && !hasFreeSoon ? 1 : 0);
+    if (isStopped || copies.size() >= capacity || starting >= Math.min(work, mostStarting)) {
+      return Optional.empty();
     }
-    if (!canTestsFail) {
-      jobs.add(new Job.StopAll());
+    Copy copy = new Copy();
+    if (copies.isEmpty() && !controls.hasAny()) {
+      controlCopy = Optional.of(copy);
+    }
+    copies.add(copy);
+    if (copies.size() > 1) {
+      hadSeveral = true;
+      cells.repeatFailures();
+    }
+    return Optional.of(copy);
+  }
+
+  private long count(Copy.State state) {
+    return copies.stream().filter(each -> each.state() == state).count();
+  }
+
+  private boolean runs(Predicate<Job> which) {
+    return copies.stream().anyMatch(each -> each.job().filter(which).isPresent());
+  }
+
+  private boolean isControl(Copy copy) {
+    return controlCopy.equals(Optional.of(copy));
+  }
+
+  /** Hears that a copy beside others does not start, and makes do with those. */
+  void doWithout(Copy copy) {
+    copy.end();
+    capacity = Math.min(capacity, Math.max(1, copies.size() - 1));
+    controls.wantRun();
+  }
+
+  void removed(Copy copy) {
+    copies.remove(copy);
+  }
+
+  /** Returns the next job of a copy. Without one, the copy ends unless it is to ask again later. */
+  Optional<Job> next(Copy copy) {
+    if (copy.state() == Copy.State.ENDING) {
+      return Optional.empty();
+    }
+    if (copy.state() == Copy.State.STARTING && !isControl(copy) && hadSeveral) {
+      controls.wantRun(); // Its set-up may have changed what the tests keep on the host.
+    }
+    copy.begin(Optional.empty());
+    if (isControl(copy) && (copy.isFresh() || (hadSeveral && controls.owesRun()))) {
+      controls.setRunning(true);
+      copy.begin(
+          Optional.of(
+              copy.isFresh() ? new Job.Control(WalkStep.WatchSuite.USUAL) : new Job.OneRun()));
+    } else if (!isControl(copy) || !isSeveral() || isComplete()) {
+      controlCopy = controlCopy.filter(each -> !each.equals(copy));
+      choose(copy).ifPresentOrElse(job -> begin(copy, job), copy::end);
+    }
+    return copy.job();
+  }
+
+  private Optional<Job> choose(Copy copy) {
+    List<Job> urgent = forFreshCopies();
+    if (copy.isFresh() && !urgent.isEmpty()) {
+      return Optional.of(urgent.get(0));
+    }
+    if (urgent.size() > capacity - count(Copy.State.WORKING)) {
+      return Optional.empty(); // It makes room for a fresh one.
+    }
+    Optional<CellTrials> cell =
+        cells
+            .waiting()
+            .filter(each -> !cells.isInDoubt(each) || copy.isFresh())
+            .min(Comparator.comparing(cells::isInDoubt));
+    if (needsStopAll()
+        && !runs(Job.StopAll.class::isInstance)
+        && (cell.isEmpty() || controls.doubtsTests() || cells.proofs().findAny().isPresent())) {
+      return Optional.of(new Job.StopAll());
+    }
+    // Beside other copies, a fresh one can begin the long wait at once, while another repeats.
+    return cell.map(
+        each ->
+            cells.job(
+                each,
+                copy.isFresh() && (isSeveral() || cells.isInDoubt(each))
+                    ? Kind.ALONE
+                    : Kind.SHARED));
+  }
+
+  /** Returns the jobs that need a fresh copy and have not begun, the most urgent first. */
+  private List<Job> forFreshCopies() {
+    List<Job> jobs = new ArrayList<>(cells.repeats().toList());
+    cells
+        .proofs()
+        .flatMap(proof -> controlOf(proof).stream())
+        .filter(job -> job instanceof Job.Control && !runs(Job.Control.class::isInstance))
+        .limit(1)
+        .forEach(jobs::add);
+    if (isSeveral()) {
+      cells
+          .open()
+          .flatMap(cell -> cell.likelyNeed().map(kind -> cells.job(cell, kind)).stream())
+          .filter(job -> job.kind() != Kind.RESTARTS || cells.needsDiagnosis(cells.of(job)))
+          .forEach(jobs::add);
+      cells
+          .waiting()
+          .filter(cells::isInDoubt)
+          .forEach(cell -> jobs.add(cells.job(cell, Kind.ALONE)));
     }
     return jobs;
   }
 
-  private Optional<Job> choose(List<Job> passed) {
-    boolean isFresh = served(passed).isEmpty();
-    Optional<Job> urgent =
-        Stream.concat(repeats(), proofs().flatMap(proof -> controlOf(proof).stream())).findFirst();
-    if (urgent.isPresent()) {
-      return urgent.filter(job -> passed.isEmpty() || job instanceof Job.StopAll);
-    }
-    Optional<CellTrials> cell =
-        waiting().min(Comparator.comparing(this::hasFailedService)).filter(any -> takesCells);
-    if (cell.isPresent() && controls.isEmpty()) {
-      return Optional.of(new Job.Control(WalkStep.WatchSuite.USUAL));
-    }
-    if (!canTestsFail && (doubtsTests || cell.isEmpty()) && !controls.isEmpty()) {
-      return Optional.of(new Job.StopAll());
-    }
-    return cell.filter(each -> isFresh || !hasFailedService(each))
-        .map(each -> job(each, hasFailedService(each) ? Kind.ALONE : Kind.SHARED));
-  }
-
-  private List<Cell> served(List<Job> passed) {
-    return passed.stream()
-        .flatMap(
-            job ->
-                job instanceof Job.OfCell trial
-                    ? faultsOf(of(trials.cell(trial.number())), trial.kind()).stream()
-                    : Stream.empty())
-        .toList();
-  }
-
-  private static List<Cell> faultsOf(CellTrials cell, Kind kind) {
-    return Stream.concat(
-            cell.earlier().stream().filter(any -> kind == Kind.AFTER_EARLIER),
-            Stream.of(cell.cell()))
-        .toList();
-  }
-
-  private Stream<CellTrials> waiting() {
-    return cells.stream().filter(cell -> !cell.hasBegun());
-  }
-
-  private Stream<CellTrials> open() {
-    return cells.stream().filter(CellTrials::isOpen);
-  }
-
-  private boolean hasFailedService(CellTrials cell) {
-    return cells.stream()
-        .anyMatch(
-            other -> other.hasFailed() && other.cell().service().equals(cell.cell().service()));
-  }
-
-  private Stream<Job.OfCell> repeats() {
-    return open()
-        .flatMap(
-            cell ->
-                cell.next(limit) instanceof CellTrials.Try next && !cell.hasBegun(next.kind())
-                    ? Stream.of(job(cell, next.kind()))
-                    : Stream.empty());
-  }
-
-  /** Returns the trials that only lack their control. */
-  private Stream<Report> proofs() {
-    return open()
-        .flatMap(
-            cell ->
-                cell.next(limit) instanceof CellTrials.Believe proof
-                    ? Stream.of(proof.report())
-                    : Stream.empty());
-  }
-
-  private Job.OfCell job(CellTrials cell, Kind kind) {
-    int number = trials.cells().indexOf(cell.cell());
-    return kind == Kind.UNDISTURBED
-        ? new Job.OfCell(
-            trials.undisturbed(number), kind, trials.undisturbedSteps(cell.cell(), limit))
-        : new Job.OfCell(number, kind, trials.inTurn(faultsOf(cell, kind)));
-  }
-
-  private CellTrials of(Cell cell) {
-    return cells.stream().filter(each -> each.cell().equals(cell)).findFirst().orElseThrow();
-  }
-
-  private void begin(Job job, List<Cell> served) {
+  private void begin(Copy copy, Job job) {
     if (job instanceof Job.OfCell trial) {
-      CellTrials cell = of(trials.cell(trial.number()));
+      CellTrials cell = cells.of(trial);
       if (cell.hasBegun()) {
         listener.say(
-            cell.name()
+            cell.cell().name()
                 + switch (trial.kind()) {
-                  case SHARED, ALONE -> ": suspected, and repeated on a fresh stack now";
+                  case SHARED, ALONE, AGAIN -> ": repeating it on a fresh stack";
+                  case RESTARTS -> ": repeating it on a fresh stack, to find the stuck service";
                   case AFTER_EARLIER -> ": passed alone, and repeated after the earlier faults now";
                   case UNDISTURBED ->
                       ": no restart helped; repeating it with no test near the fault";
                 });
       }
-      cell.begin(trial.kind(), served);
-    } else if (job instanceof Job.Control && !controls.isEmpty()) {
+      cell.begin(
+          trial.kind(),
+          copy.trials().stream()
+              .flatMap(each -> TableCells.faultsOf(cells.of(each), each.kind()).stream())
+              .toList());
+    } else if (job instanceof Job.Control) {
       listener.say("running the tests as often on a fresh stack without any fault");
     }
+    copy.begin(Optional.of(job));
   }
 
-  /** Hears how a job has ended, unless it has shown that the tests can judge nothing. */
-  public void learn(Report report) {
-    if (report.job() instanceof Job.OfCell trial) {
-      learnOfCell(trial, report);
-    } else if (report.job() instanceof Job.Control control) {
-      controls.add(control.watch());
+  /** Hears each run of the tests on a copy that has started. */
+  void observed(Copy copy, Observation run) {
+    controls.observed(run, isControl(copy));
+    if (!run.isGood() && copy.trial().filter(job -> cells.of(job).isSuspected()).isPresent()) {
+      controls.wantRun();
+    }
+  }
+
+  /** Hears that a copy is slow to recover, with a sentence and further lines of evidence. */
+  void suspect(Copy copy, List<String> evidence) {
+    copy.trial().ifPresent(job -> suspect(job, evidence));
+  }
+
+  private void suspect(Job.OfCell job, List<String> evidence) {
+    if (cells.of(job).suspect(job.kind(), String.join(" ", evidence))) {
+      listener.say(
+          "suspected: %s: %s"
+              .formatted(cells.of(job).cell().name(), String.join("\n  ", evidence)));
+    }
+  }
+
+  boolean awaitsControl() {
+    return controls.delaysFailure();
+  }
+
+  /** Hears how a copy's job has ended, unless it has shown that the tests can judge nothing. */
+  void learn(Copy copy, Report report) {
+    if (copy.job().isEmpty()) {
+      return; // It was ended early.
+    }
+    if (!report.isPass()) {
+      suspect(copy, List.of(report.result().words()));
+    }
+    copy.finishJob();
+    if (isControl(copy)) {
+      controls.setRunning(false);
     } else {
-      canTestsFail = true;
+      controls.wantRun();
     }
-    open().toList().forEach(this::settleIfDecided);
+    if (!report.isPass() || report.job() instanceof Job.StopAll) {
+      copy.end();
+    }
+    learn(report);
+    copies.stream()
+        .filter(
+            each ->
+                each.trial().filter(job -> !cells.of(job).isOpen()).isPresent()
+                    || (each.state() == Copy.State.STARTING && isComplete()))
+        .forEach(Copy::end);
   }
 
-  private void learnOfCell(Job.OfCell trial, Report report) {
-    CellTrials cell = of(trials.cell(trial.number()));
-    Round round = trials.round(trial.number());
-    if (round == Round.WITH_ANOTHER) {
-      return;
+  /** Hears how a job on a stack of its own has ended. */
+  public void learn(Report report) {
+    controls.learn(report);
+    if (report.job() instanceof Job.OfCell trial) {
+      cells.learn(trial, report);
     }
-    if (report.result().outcome().isFailure()) {
-      failed.add(cell.cell());
-    }
-    if (round.compareTo(Round.UNDISTURBED) > 0) {
-      if (report.result().outcome() == Outcome.UNCLEAR && !cell.hasBegun(Kind.UNDISTURBED)) {
-        cell.reopen(report);
-      }
-      return;
-    }
-    doubtsTests |= report.result().passedInFault() && !haveTestsFailed;
-    cell.add(trial.kind(), report);
-    if (trial.kind() == Kind.AFTER_EARLIER) {
-      cell.failedEarlier(report).ifPresent(earlier -> of(earlier).reopen(report));
-    }
+    // A failure that is confirmed may spare an earlier cell of its service the repeat.
+    long before;
+    do {
+      before = cells.open().count();
+      cells.open().toList().forEach(this::settleIfDecided);
+    } while (cells.open().count() < before);
   }
 
   private void settleIfDecided(CellTrials cell) {
-    CellTrials.Next next = cell.next(limit);
+    CellTrials.Next next = cells.need(cell);
     if (next instanceof CellTrials.Doubt doubt) {
       String words = "It failed once, but not on a fresh stack. " + doubt.once().result().words();
       settle(cell, RecoveryResult.of(Outcome.UNCLEAR, words), doubt.once());
@@ -259,19 +347,15 @@ public final class TablePlanner {
 
   private void settle(CellTrials cell, RecoveryResult result, Report trial) {
     cell.settle(result.outcome());
+    if (cell.wasSuspected() && result.outcome().isPass()) {
+      listener.say("no longer suspected: %s: %s".formatted(cell.cell().name(), result.words()));
+    } else if (result.outcome().isFailure()) {
+      listener.say("confirmed: %s: %s".formatted(cell.cell().name(), result.words()));
+    }
     listener.settled(cell.cell(), result, trial);
   }
 
-  /** Returns the cell that was being decided, or else the next one. */
-  public Cell presentCell() {
-    return Stream.of(open(), waiting(), cells.stream())
-        .flatMap(some -> some)
-        .findFirst()
-        .orElseThrow()
-        .cell();
-  }
-
   public List<String> suspicions() {
-    return cells.stream().flatMap(cell -> cell.suspicion().stream()).toList();
+    return cells.suspicions();
   }
 }

@@ -18,10 +18,33 @@ subcommand() {
   done
   echo "${1:-}"
 }
+# Prints the port that Ordeal holds. The one that Compose knows changes, and belongs to one copy.
+held_port() {
+  index=1 protocol=tcp words=
+  while shift && [ $# -gt 0 ]; do
+    case $1 in
+      --index) shift && index=$1 ;;
+      --protocol) shift && protocol=$1 ;;
+      --index=*) index=${1#*=} ;;
+      --protocol=*) protocol=${1#*=} ;;
+      *) words=${words:+$words }$1 ;;
+    esac
+  done
+  while read -r service replica port address; do
+    [ "$service $replica $port" = "${words% *} $index ${words#* }/$protocol" ] && echo "$address" && return
+  done <"${0%/*}/ports"
+  return 1
+}
 # A plugin gets all arguments of docker.
 if [ "${0##*/}" = docker ] || [ -n "${DOCKER_CLI_PLUGIN_ORIGINAL_CLI_COMMAND:-}" ]; then
   unset DOCKER_CLI_PLUGIN_ORIGINAL_CLI_COMMAND DOCKER_CLI_PLUGIN_SOCKET
-  [ "$(subcommand "$@")" = compose ] || exec docker "$@"
+  if [ "$(subcommand "$@")" != compose ]; then
+    # Only one copy could have a container_name, so Ordeal begins again with one.
+    for name in $ORDEAL_NAMES; do
+      case " $* " in *[!a-zA-Z0-9_.-]"$name"[!a-zA-Z0-9_.-]*) echo "$name" >"${0%/*}/named" && exit 1 ;; esac
+    done
+    exec docker "$@"
+  fi
   until [ "$1" = compose ]; do shift; done
   shift
 fi
@@ -42,11 +65,7 @@ case ${1:-} in
     # It would start a service that a fault has stopped. Compose 1 takes the option only once.
     case " $* " in *" --no-deps "*) ;; *) shift && set -- run --no-deps "$@" ;; esac
     ;;
+  port) held_port "$@" && exit ;;
 esac
 unset COMPOSE_PROFILES
-ordeal_command=${1:-}
-set -- $ORDEAL_COMPOSE --project-name "$COMPOSE_PROJECT_NAME" --project-directory "$ORDEAL_FOLDER" --file "${0%/*}/compose.json" "$@"
-[ "$ordeal_command" = port ] || exec "$@"
-# Compose prints either address of a port, and few tests can read the one of IPv6.
-address=$("$@") || exit
-printf '%s\n' "$address" | sed 's/^\[*::1]*:/127.0.0.1:/'
+exec $ORDEAL_COMPOSE --project-name "$COMPOSE_PROJECT_NAME" --project-directory "$ORDEAL_FOLDER" --file "${0%/*}/compose.json" "$@"

@@ -84,6 +84,11 @@ final class Connection {
     turn();
   }
 
+  /** Returns whether the client may still send. */
+  boolean hasClient() {
+    return front.isOpen() && !toBack.done();
+  }
+
   /** Returns whether both sides are closed. */
   boolean isClosed() {
     return closed;

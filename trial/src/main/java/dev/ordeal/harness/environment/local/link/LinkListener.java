@@ -39,12 +39,20 @@ final class LinkListener {
   private final InetSocketAddress front;
   private final int backlog;
   private final Server server;
+  private final boolean sharesPort;
   private State state = State.REFUSING;
   private ServerSocketChannel listener;
   private SelectionKey key;
   private BacklogFiller backlogFiller;
 
   LinkListener(SelectorLoop loop, InetSocketAddress front, int backlog, Server server) {
+    this(loop, front, backlog, server, /* sharesPort= */ false);
+  }
+
+  /** Creates a listener; one that shares its port can listen beside a socket that holds it. */
+  LinkListener(
+      SelectorLoop loop, InetSocketAddress front, int backlog, Server server, boolean sharesPort) {
+    this.sharesPort = sharesPort;
     this.loop = loop;
     this.front = front;
     this.backlog = backlog;
@@ -88,6 +96,9 @@ final class LinkListener {
     ServerSocketChannel opened = ServerSocketChannel.open();
     try {
       opened.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
+      if (sharesPort) {
+        opened.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+      }
       opened.bind(front, backlog);
       key = loop.register(opened, this::acceptAll);
       listener = opened;

@@ -1,0 +1,124 @@
+package dev.ordeal.harness.environment.local.link;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Holds ports of this machine's loopback addresses, and forwards each to a server that can change.
+ * It reads no protocol, and keeps at most one buffer for each direction of a connection.
+ * Thread-safe.
+ *
+ * <p>This type is internal.
+ */
+public final class PortRelay implements AutoCloseable {
+  /** A port that the relay holds. */
+  public record Port(int number, boolean isUdp) {}
+
+  /** Where a port leads. Each direction takes {@code delayNanos}, and passes nothing while cut. */
+  public record Route(InetSocketAddress server, boolean isCut, long delayNanos) {}
+
+  /** One port on one address. Used only in the loop's thread. */
+  interface Front {
+    /** Sets where new connections go; without a route they are refused. */
+    void lead(Optional<Route> route) throws IOException;
+
+    void dropConnections();
+
+    /** Returns whether a client still has a connection open. */
+    boolean hasClients();
+
+    int number();
+
+    void close() throws IOException;
+  }
+
+  private final SelectorLoop loop = new SelectorLoop("ordeal-ports");
+  private final Map<Port, List<Front>> held = new HashMap<>();
+  private final List<InetAddress> addresses = new ArrayList<>();
+
+  public PortRelay() throws IOException {
+    for (String name : List.of("127.0.0.1", "::1")) {
+      InetAddress address = InetAddress.getAllByName(name)[0];
+      if (NetworkInterface.getByInetAddress(address) != null) {
+        addresses.add(address);
+      }
+    }
+  }
+
+  /** Holds the first of these ports that is free, or any port if there are no choices. */
+  public Optional<Port> hold(List<Integer> choices, boolean isUdp) throws IOException {
+    // A port that the kernel chooses for one address may be taken on the other.
+    for (int number : choices.isEmpty() ? List.of(0, 0, 0) : choices) {
+      Optional<Port> port = loop.call(() -> holdIfFree(number, isUdp));
+      if (port.isPresent()) {
+        return port;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Port> holdIfFree(int number, boolean isUdp) throws IOException {
+    List<Front> fronts = new ArrayList<>();
+    try {
+      for (InetAddress address : addresses) {
+        InetSocketAddress local =
+            new InetSocketAddress(address, fronts.isEmpty() ? number : fronts.get(0).number());
+        fronts.add(isUdp ? new UdpFront(loop, local) : new TcpFront(loop, local));
+      }
+    } catch (BindException taken) {
+      for (Front front : fronts) {
+        front.close();
+      }
+      return Optional.empty();
+    }
+    Port port = new Port(fronts.get(0).number(), isUdp);
+    held.put(port, fronts);
+    return Optional.of(port);
+  }
+
+  private interface Change {
+    void apply(Port port, Front front) throws IOException;
+  }
+
+  private void change(Change change) throws IOException {
+    loop.call(
+        () -> {
+          for (Map.Entry<Port, List<Front>> each : held.entrySet()) {
+            for (Front front : each.getValue()) {
+              change.apply(each.getKey(), front);
+            }
+          }
+          return held.size();
+        });
+  }
+
+  /** Leads these ports to their servers. All others stay held, and refuse connections. */
+  public void lead(Map<Port, Route> routes) throws IOException {
+    change((port, front) -> front.lead(Optional.ofNullable(routes.get(port))));
+  }
+
+  public void dropConnections() throws IOException {
+    change((port, front) -> front.dropConnections());
+  }
+
+  /** Returns whether a client has a TCP connection open. */
+  public boolean hasClients() throws IOException {
+    return loop.call(
+        () -> held.values().stream().flatMap(List::stream).anyMatch(Front::hasClients));
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (loop) {
+      change((port, front) -> front.close());
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package dev.ordeal.harness.recovery.docker;
+
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Patience;
+import dev.ordeal.harness.recovery.RecoveryListener;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.Urgency;
+import java.util.List;
+import java.util.Optional;
+
+/** Passes every call on to another listener. */
+abstract class ForwardingListener implements RecoveryListener {
+  private final RecoveryListener next;
+
+  ForwardingListener(RecoveryListener next) {
+    this.next = next;
+  }
+
+  @Override
+  public void observed(Observation run) {
+    next.observed(run);
+  }
+
+  @Override
+  public void started(Baseline baseline) {
+    next.started(baseline);
+  }
+
+  @Override
+  public void suspected(List<String> evidence) {
+    next.suspected(evidence);
+  }
+
+  @Override
+  public void foundStuck(String service) {
+    next.foundStuck(service);
+  }
+
+  @Override
+  public void decided(RecoveryResult result, boolean tookEffect) {
+    next.decided(result, tookEffect);
+  }
+
+  @Override
+  public Patience patience() {
+    return next.patience();
+  }
+
+  @Override
+  public Optional<String> knownStuck() {
+    return next.knownStuck();
+  }
+
+  @Override
+  public void awaitTurn(Urgency urgency, Runnable then) {
+    next.awaitTurn(urgency, then);
+  }
+
+  @Override
+  public void endTurn() {
+    next.endTurn();
+  }
+
+  @Override
+  public boolean isWanted() {
+    return next.isWanted();
+  }
+}

@@ -1,0 +1,431 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.ShutdownHook;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
+import dev.ordeal.harness.recovery.Urgency;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Carries out what a {@link TablePlanner} decides, with a thread for each copy in a {@link Place}.
+ * The planner and the host are only called under this object's lock.
+ */
+public final class TableRun {
+  private static final long TICK_MILLIS = 100;
+
+  /** A further copy shares the machine, and so gets this many times as long as the first. */
+  private static final int SLOWER_START = 4;
+
+  /** The search that a table belongs to. */
+  public interface Host {
+    void say(String words);
+
+    /** Says something that its page must have too. */
+    void note(String words);
+
+    void working(String activity);
+
+    void endsIn(Duration time);
+
+    /** Hears that the table or the suspicions may have changed. */
+    void changed();
+
+    boolean takesCells();
+
+    /** Returns whether even the cells that have begun are no longer needed. */
+    boolean hasEnough();
+  }
+
+  /**
+   * Why the tests can judge no fault.
+   *
+   * @param cell the one that was being decided; empty if the stack has not started
+   * @param wasAmongCopies whether another copy may be the cause
+   */
+  public record Unfit(RecoveryResult result, Optional<Cell> cell, boolean wasAmongCopies) {}
+
+  private final TablePlanner planner;
+  private final Place place;
+  private final Host host;
+  private final Turns turns = new Turns();
+  private final List<Worker> workers = new ArrayList<>();
+  private Optional<Baseline> baseline = Optional.empty();
+
+  /** How long the set-up and the tests of the first copy took to pass. */
+  private long firstStartNanos;
+
+  private boolean takesTurns;
+  private int mostStarting = 1;
+  private boolean hasSecond;
+  private boolean hasBegunCell;
+  private Optional<Unfit> unfit = Optional.empty();
+  private Optional<Throwable> error = Optional.empty();
+
+  public TableRun(TablePlanner planner, Place place, Host host) {
+    this.planner = planner;
+    this.place = place;
+    this.host = host;
+  }
+
+  /** Runs until the planner has no more work. All copies are removed when it returns or throws. */
+  public Optional<Unfit> run() throws TrialException, IOException {
+    try (ShutdownHook hook = new ShutdownHook(this::interrupt)) {
+      hook.install();
+      Optional<Baseline> first = runUntil(() -> baseline.isPresent());
+      if (first.isPresent()) {
+        makeRoom(first.get());
+      }
+      runUntil(() -> false);
+    }
+    return outcome();
+  }
+
+  private synchronized Optional<Baseline> runUntil(BooleanSupplier isDone) {
+    boolean wasInterrupted = false;
+    while (!planner.isOver() && !isDone.getAsBoolean()) {
+      try {
+        tick();
+        wait(TICK_MILLIS);
+      } catch (InterruptedException e) {
+        wasInterrupted = true;
+        interrupt();
+      } catch (RuntimeException e) {
+        fail(e);
+      }
+    }
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return baseline;
+  }
+
+  private void tick() {
+    if (error.isPresent()) {
+      return;
+    }
+    applyLimits();
+    // Whether copies can exist side by side is only known once a second one has started.
+    planner.addCopy(hasSecond ? mostStarting : 1).ifPresent(this::launch);
+    turns.grant(System.nanoTime());
+    host.working(status());
+    baseline.map(this::timeLeft).ifPresent(host::endsIn);
+  }
+
+  private void applyLimits() {
+    if (host.hasEnough()) {
+      planner.stop();
+    } else if (!host.takesCells() && hasBegunCell) {
+      planner.cells().takeNoMore();
+    }
+  }
+
+  private void makeRoom(Baseline first) {
+    try {
+      Place.Room room = place.room();
+      change(() -> use(room, first));
+    } catch (IOException | RuntimeException e) {
+      // The first copy may have been removed meanwhile, for a reason of its own.
+      change(() -> unfit.ifPresentOrElse(any -> {}, () -> fail(e)));
+    }
+  }
+
+  private void use(Place.Room room, Baseline first) {
+    if (unfit.isPresent() || error.isPresent()) {
+      return;
+    }
+    planner.setCapacity(room.copies());
+    mostStarting = room.starts();
+    room.limit().ifPresent(host::note);
+    host.say(
+        "the tests pass in %s; with %s of the stack, the table needs about %s for %s, plus the time that services take to come back"
+            .formatted(
+                Phrases.seconds(first.runNanos()),
+                planner.capacity() == 1 ? "one copy" : "up to " + planner.capacity() + " copies",
+                Phrases.count(timeLeft(first).toMinutes() + 1, "minute"),
+                Phrases.count(planner.cells().outlook().size(), "cell")));
+  }
+
+  private Duration timeLeft(Baseline first) {
+    List<TimeLeft.Running> running = new ArrayList<>();
+    for (Worker each : workers) {
+      Duration elapsed = Duration.ofNanos(System.nanoTime() - each.sinceNanos);
+      each.copy.trial().ifPresent(job -> running.add(new TimeLeft.Running(job, elapsed)));
+    }
+    return new TimeLeft(planner.cells(), first, takesTurns)
+        .of(running, Math.max(1, planner.capacity() - 1));
+  }
+
+  private String status() {
+    List<String> cells =
+        workers.stream()
+            .flatMap(each -> each.copy.trial().stream())
+            .map(job -> planner.cells().of(job).cell().name())
+            .distinct()
+            .toList();
+    if (workers.size() == 1) {
+      return cells.stream().map(name -> name + ": ").collect(Collectors.joining())
+          + workers.get(0).activity;
+    }
+    return cells.isEmpty()
+        ? "starting and checking copies of the stack"
+        : "trying " + String.join("; ", cells);
+  }
+
+  private void launch(Copy copy) {
+    Worker worker = new Worker(copy, !workers.isEmpty());
+    Thread thread = new Thread(worker, "ordeal-copy");
+    thread.setDaemon(true);
+    workers.add(worker);
+    thread.start();
+  }
+
+  private void interrupt() {
+    fail(new TrialException(TrialException.Kind.INTERRUPTED, "interrupted"));
+  }
+
+  private synchronized void fail(Throwable cause) {
+    error = error.or(() -> Optional.of(cause));
+    planner.stop();
+    notifyAll();
+  }
+
+  private synchronized Optional<Unfit> outcome() throws TrialException, IOException {
+    if (error.isEmpty()) {
+      return unfit;
+    } else if (error.get() instanceof TrialException trial) {
+      throw trial;
+    } else if (error.get() instanceof IOException io) {
+      throw io;
+    } else if (error.get() instanceof UncheckedIOException io) {
+      throw io.getCause();
+    } else if (error.get() instanceof RuntimeException other) {
+      throw other;
+    }
+    throw new IllegalStateException("the harness failed: " + error.get(), error.get());
+  }
+
+  private synchronized void change(Runnable change) {
+    change.run();
+  }
+
+  /** The thread of one copy. */
+  private final class Worker implements Place.Work, Runnable {
+    private final Copy copy;
+    private final boolean isFurther;
+    private String activity = "starting the stack";
+
+    /** When its job began; before the first, when the tests first ran. */
+    private long sinceNanos;
+
+    private boolean hasRunTests;
+
+    Worker(Copy copy, boolean isFurther) {
+      this.copy = copy;
+      this.isFurther = isFurther;
+    }
+
+    @Override
+    public void run() {
+      try {
+        place.run(this);
+      } catch (TrialException e) {
+        change(() -> failed(e));
+      } catch (IOException | RuntimeException | Error e) {
+        fail(e);
+      } finally {
+        change(
+            () -> {
+              workers.remove(this);
+              turns.remove(copy, System.nanoTime());
+              planner.removed(copy);
+            });
+      }
+    }
+
+    private void failed(TrialException e) {
+      if (isFurther
+          && copy.state() == Copy.State.STARTING
+          && e.kind() != TrialException.Kind.INTERRUPTED) {
+        doWithout(e.getMessage());
+      } else {
+        fail(e);
+      }
+    }
+
+    private void doWithout(String why) {
+      int before = planner.capacity();
+      planner.doWithout(copy);
+      if (planner.capacity() < before) {
+        host.note(
+            "Ordeal uses %s of the stack, since a further one did not start beside it: %s"
+                .formatted(
+                    planner.capacity() == 1 ? "one copy" : planner.capacity() + " copies", why));
+      }
+    }
+
+    private void endUnfit(RecoveryResult why, Optional<Cell> cell) {
+      unfit = unfit.or(() -> Optional.of(new Unfit(why, cell, planner.hadSeveral())));
+      planner.stop();
+    }
+
+    @Override
+    public void failedToStart(RecoveryResult why) {
+      change(
+          () -> {
+            if (copy.state() != Copy.State.STARTING) {
+              return;
+            }
+            if (isFurther) {
+              doWithout(why.words());
+            } else {
+              endUnfit(why, Optional.empty());
+            }
+          });
+    }
+
+    @Override
+    public void say(String words) {
+      change(
+          () -> {
+            if (!planner.hadSeveral()) {
+              host.say(words);
+            }
+          });
+    }
+
+    @Override
+    public void working(String doing) {
+      change(() -> activity = doing);
+    }
+
+    @Override
+    public void started(Baseline own) {
+      change(
+          () -> {
+            hasSecond |= isFurther;
+            if (baseline.isEmpty()) {
+              baseline = Optional.of(own);
+              firstStartNanos = System.nanoTime() - sinceNanos;
+            }
+          });
+    }
+
+    @Override
+    public void observed(Observation run) {
+      change(
+          () -> {
+            if (copy.state() == Copy.State.STARTING) {
+              observedAtStart(run);
+            } else {
+              planner.observed(copy, run);
+            }
+          });
+    }
+
+    /** Tests that fit only the first copy would otherwise be tried until the set-up limit. */
+    private void observedAtStart(Observation run) {
+      long now = System.nanoTime();
+      sinceNanos =
+          hasRunTests ? sinceNanos + run.waitedNanos() : now - run.endedNanos() + run.beganNanos();
+      hasRunTests = true;
+      if (isFurther
+          && !run.isGood()
+          && now - sinceNanos > Baseline.SLACK.toNanos() + SLOWER_START * firstStartNanos) {
+        doWithout(
+            "the tests may keep state on this machine that fits only one: " + run.problem() + ".");
+      }
+    }
+
+    @Override
+    public Optional<Job> next() {
+      synchronized (TableRun.this) {
+        while (true) {
+          applyLimits();
+          Optional<Job> job = planner.next(copy);
+          if (job.isPresent() || copy.state() == Copy.State.ENDING) {
+            sinceNanos = System.nanoTime();
+            hasBegunCell |= copy.trial().isPresent();
+            return job;
+          }
+          try {
+            TableRun.this.wait(TICK_MILLIS);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            interrupt();
+          }
+        }
+      }
+    }
+
+    @Override
+    public void learn(Report report) {
+      change(
+          () -> {
+            if (copy.job().isPresent() && report.result().outcome().isUnfit()) {
+              endUnfit(report.result(), Optional.of(planner.cells().presentCell()));
+            } else {
+              planner.learn(copy, report);
+              host.changed();
+            }
+          });
+    }
+
+    @Override
+    public void suspected(List<String> evidence) {
+      change(
+          () -> {
+            planner.suspect(copy, evidence);
+            host.changed();
+          });
+    }
+
+    @Override
+    public void foundStuck(String service) {
+      change(() -> copy.trial().ifPresent(job -> planner.cells().foundStuck(job, service)));
+    }
+
+    @Override
+    public Optional<String> knownStuck() {
+      synchronized (TableRun.this) {
+        return copy.trial().flatMap(planner.cells()::knownStuck);
+      }
+    }
+
+    @Override
+    public void awaitTurn(Urgency asked, Runnable then) {
+      change(
+          () -> {
+            takesTurns = true;
+            Urgency urgency = asked;
+            if (copy.job().filter(Job.OneRun.class::isInstance).isPresent()) {
+              urgency = planner.awaitsControl() ? Urgency.USUAL : Urgency.LOW;
+            }
+            turns.request(
+                copy, workers.size() == 1 ? Urgency.USUAL : urgency, then, System.nanoTime());
+          });
+    }
+
+    @Override
+    public void endTurn() {
+      change(() -> turns.release(copy, System.nanoTime()));
+    }
+
+    @Override
+    public boolean isWanted() {
+      synchronized (TableRun.this) {
+        return copy.state() != Copy.State.ENDING;
+      }
+    }
+  }
+}

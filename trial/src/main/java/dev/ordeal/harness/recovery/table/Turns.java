@@ -1,0 +1,67 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.harness.recovery.Urgency;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Lets the copies of a stack run their commands on the host one at a time. Not thread-safe. */
+final class Turns {
+  /** A copy that is catching up on its runs asks again within this time, and should go first. */
+  private static final long GRACE_NANOS = 300_000_000L;
+
+  /** After this long, a run of low urgency takes its place among the usual ones. */
+  private static final long LONGEST_WAIT_NANOS = 45_000_000_000L;
+
+  private record Request(Copy copy, Urgency urgency, long sinceNanos, Runnable then) {
+    Urgency urgencyAt(long nanos) {
+      return urgency == Urgency.LOW && nanos - sinceNanos > LONGEST_WAIT_NANOS
+          ? Urgency.USUAL
+          : urgency;
+    }
+  }
+
+  private final List<Request> queue = new ArrayList<>();
+  private Optional<Copy> holder = Optional.empty();
+  private long freeSinceNanos;
+
+  void request(Copy copy, Urgency urgency, Runnable then, long nowNanos) {
+    queue.add(new Request(copy, urgency, nowNanos, then));
+    grant(nowNanos);
+  }
+
+  /** Ends the turn of a copy, if it has it. */
+  void release(Copy copy, long nowNanos) {
+    if (holder.equals(Optional.of(copy))) {
+      holder = Optional.empty();
+      freeSinceNanos = nowNanos;
+      grant(nowNanos);
+    }
+  }
+
+  void remove(Copy copy, long nowNanos) {
+    queue.removeIf(request -> request.copy().equals(copy));
+    release(copy, nowNanos);
+  }
+
+  /**
+   * Gives the turn to the most urgent request. Call it often, since time alone can make one due.
+   */
+  void grant(long nowNanos) {
+    queue.removeIf(request -> request.copy().state() == Copy.State.ENDING);
+    queue.stream()
+        .filter(any -> holder.isEmpty())
+        .min(Comparator.comparing(request -> request.urgencyAt(nowNanos)))
+        .filter(
+            request ->
+                request.urgencyAt(nowNanos) != Urgency.LOW
+                    || nowNanos - freeSinceNanos >= GRACE_NANOS)
+        .ifPresent(
+            request -> {
+              queue.remove(request);
+              holder = Optional.of(request.copy());
+              request.then().run();
+            });
+  }
+}
