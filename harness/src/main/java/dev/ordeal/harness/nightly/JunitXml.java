@@ -220,7 +220,7 @@ public final class JunitXml {
         switch (cell.state()) {
           case RECOVERED, VALID, CRASH -> Optional.empty();
           case NOT_TRIED, NO_EFFECT, NO_VERDICT, UNTESTED -> Optional.of("skipped");
-          case UNCLEAR -> Optional.of("error");
+          case UNCLEAR, SUSPECTED -> Optional.of("error");
           case DOWNTIME, TWICE, NEVER, LOST, INVALID ->
               Optional.of(search.outcome() == SearchRecord.Outcome.FAILED ? "failure" : "skipped");
         };

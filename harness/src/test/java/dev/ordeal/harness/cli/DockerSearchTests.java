@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Searches {@code samples/recovery} on Docker. {@code .ci/ways-in} has the way from a failure to
- * its recheck.
+ * Searches {@code samples/recovery} on Docker, with one copy. {@code .ci/ways-in} has the way from
+ * a failure to its recheck.
  */
 @Tag("recovery")
 class DockerSearchTests {
@@ -46,6 +46,7 @@ class DockerSearchTests {
                     "--on=docker",
                     "--compose=" + files,
                     "--store=" + folder,
+                    "--threads=1",
                     "--set=setup-limit=2s",
                     "--set=recovery-limit=1s"),
                 Stream.of(more))
@@ -256,7 +257,7 @@ class DockerSearchTests {
             FIXED,
             "services: {web: {command: [sh, -c, 'echo >>/starts; [ $$(wc -l </starts) != 3 ] && exec perl /app/web.pl'], restart: 'no'}}");
 
-    Result result = explore(files, "--services=web", "--stop-after=1");
+    Result result = explore(files, "--services=web", "--seeds=2");
 
     assertEnds(result, 1, "web, restart: NEVER");
     assertThat(Files.readString(folder.resolve("explore/latest/shrunk.scenario")))
@@ -289,7 +290,6 @@ class DockerSearchTests {
     assertEnds(
         explore(FIXED, "--", "npm test"), 254, "'npm test' is not on the PATH", "separate words");
     assertEnds(explore(FIXED, "--", "./no-tests.sh"), 254, "is not an executable file");
-    assertEnds(explore(FIXED, "--threads=2", "--", "./none"), 254, "--threads has no effect");
     assertThat(folder.resolve("table")).doesNotExist();
   }
 
@@ -479,29 +479,17 @@ class DockerSearchTests {
   @Test
   @Tag("nightly")
   void a_container_that_docker_cannot_start_again_is_an_error_of_the_harness() throws Exception {
-    int port = freePort();
-    String name = "squatter-" + ProcessHandle.current().pid();
-    String files = with(FIXED, "services: {counter: {ports: ['%s:7000']}}".formatted(port));
-    // Amid the outage, the tests give the port of the stopped service to another container.
+    Path program =
+        Files.copy(Path.of("../samples/recovery/app/counter.pl"), folder.resolve("c.pl"));
+    String files =
+        with(FIXED, "services: {counter: {volumes: ['%s:/etc/hostid:ro']}}".formatted(program));
+    // Amid the outage, the tests turn a file that the stopped service mounts into a folder.
     String tests =
-        "docker compose exec -T counter true || docker run -d --rm --name %s -p 127.0.0.1:%s:1 debian:bookworm-slim sleep 99"
-            .formatted(name, port);
+        "docker compose exec -T counter true || { rm %s; mkdir %<s; }".formatted(program);
 
-    Result result;
-    try {
-      result =
-          explore(
-              files,
-              "--services=counter",
-              "--nemesis=kill",
-              "--shard=2/4",
-              "--",
-              "sh",
-              "-c",
-              tests);
-    } finally {
-      new ProcessBuilder("docker", "kill", name).start().waitFor();
-    }
+    Result result =
+        explore(
+            files, "--services=counter", "--nemesis=kill", "--shard=2/4", "--", "sh", "-c", tests);
 
     assertEnds(result, 255, "Docker cannot start");
   }

@@ -47,6 +47,8 @@ public record RecoveryCell(
     /** The tests passed while the service was down. */
     UNTESTED,
     CRASH,
+    /** It has failed so far, and the search has not confirmed or dismissed that. */
+    SUSPECTED,
     UNCLEAR,
     DOWNTIME,
     TWICE,

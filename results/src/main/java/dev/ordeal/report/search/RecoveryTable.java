@@ -101,7 +101,7 @@ public record RecoveryTable(List<RecoveryCell> cells) {
                 each ->
                     each.state() == State.NO_VERDICT
                         || (each.state() == State.NO_EFFECT && MAIN_FAULTS.contains(each.fault())))
-        || count(State.UNCLEAR) > 0
+        || count(State.UNCLEAR) + count(State.SUSPECTED) > 0
         || (!cells.isEmpty() && count(State.UNTESTED) == services().size());
   }
 
@@ -132,6 +132,12 @@ public record RecoveryTable(List<RecoveryCell> cells) {
         .forEach(words -> lines.add("* " + words));
     untried().ifPresent(words -> lines.add(words + "."));
     return lines;
+  }
+
+  Optional<String> suspected() {
+    return Optional.of(count(State.SUSPECTED))
+        .filter(count -> count > 0)
+        .map(count -> Quantities.count(count, "suspected cell"));
   }
 
   Optional<String> untried() {

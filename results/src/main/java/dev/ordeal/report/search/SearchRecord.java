@@ -157,13 +157,15 @@ public record SearchRecord(
             .map(state -> count(state) + " " + state.word())
             .collect(Collectors.joining(", "));
     List<String> parts = new ArrayList<>();
+    Optional<String> suspected = new RecoveryTable(recovery).suspected();
     parts.add(
-        (states.isEmpty() ? "no failure" : states)
+        (states.isEmpty() ? suspected.isEmpty() ? "no failure" : "no confirmed failure" : states)
             + " in "
             + Quantities.count(tried.trials(), "trial"));
     if (tried.trials() > 0 && lacksVerdicts()) {
       parts.add("most had no verdict");
     }
+    suspected.ifPresent(parts::add);
     new RecoveryTable(recovery).untried().ifPresent(parts::add);
     parts.addAll(errors);
     if (!failedStart.isEmpty()) {

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.recovery.table;
 
-import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.table.Job.Kind;
+import dev.ordeal.report.search.RecoveryCell;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -131,20 +131,31 @@ final class CellTrials {
     return Optional.ofNullable(reports.get(kind));
   }
 
-  /** Returns what a trial has shown, unless the cell's outcome accounts for it. */
-  Optional<String> suspicion() {
-    Optional<String> seen =
-        outcome.isEmpty()
-            ? evidence
-            : report(Kind.SHARED)
-                .map(Report::result)
-                .filter(
-                    once ->
-                        once.outcome().isFailure()
-                            && !List.of(once.outcome(), Outcome.UNCLEAR).contains(outcome.get()))
-                .map(RecoveryResult::words);
-    return seen.map(
-        words -> "%s is suspected, and not confirmed: %s".formatted(cell.name(), words));
+  /** Returns the cell as the table shows it while it is suspected. */
+  Optional<RecoveryCell> suspicion() {
+    return evidence
+        .filter(any -> isOpen())
+        .map(
+            words ->
+                new RecoveryCell(
+                    cell.service().name(),
+                    cell.fault().words(),
+                    RecoveryCell.State.SUSPECTED,
+                    0,
+                    "Not confirmed so far: " + words));
+  }
+
+  /** Returns a failure of its shared copy that the cell's outcome does not account for. */
+  Optional<String> otherFailure() {
+    return report(Kind.SHARED)
+        .map(Report::result)
+        .filter(
+            once ->
+                once.outcome().isFailure()
+                    && outcome
+                        .filter(shown -> shown != once.outcome() && shown != Outcome.UNCLEAR)
+                        .isPresent())
+        .map(once -> "%s is suspected, and not confirmed: %s".formatted(cell.name(), once.words()));
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.RecoveryTrials.Round;
 import dev.ordeal.harness.recovery.table.Job.Kind;
+import dev.ordeal.report.search.RecoveryCell;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,7 +66,11 @@ final class TableCells {
     return Optional.ofNullable(stuck.get(of(job).cell().service().name()));
   }
 
-  List<String> suspicions() {
+  List<String> notes() {
+    return cells.stream().flatMap(cell -> cell.otherFailure().stream()).toList();
+  }
+
+  List<RecoveryCell> suspicions() {
     return cells.stream().flatMap(cell -> cell.suspicion().stream()).toList();
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.report.search.RecoveryCell;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -355,7 +356,13 @@ public final class TablePlanner {
     listener.settled(cell.cell(), result, trial);
   }
 
-  public List<String> suspicions() {
+  /** Names the failures that were seen once, and that no cell shows. */
+  public List<String> notes() {
+    return cells.notes();
+  }
+
+  /** Returns the cells that have failed so far, and are not decided. */
+  public List<RecoveryCell> suspicions() {
     return cells.suspicions();
   }
 }
