@@ -42,6 +42,11 @@ public interface RecoveryListener {
     return Optional.empty();
   }
 
+  /** Returns how the first copy of the stack has started, which waited for no turn. */
+  default Optional<Baseline> firstBaseline() {
+    return Optional.empty();
+  }
+
   /** Calls back in any thread, once no other copy runs a command on the host. */
   default void awaitTurn(Urgency urgency, Runnable then) {
     then.run();

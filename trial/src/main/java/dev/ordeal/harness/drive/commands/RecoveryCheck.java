@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -133,7 +134,15 @@ final class RecoveryCheck implements OwnTests {
 
   private void started(RecoveryResult result, Optional<Walk> walk) {
     if (result.outcome().isPass()) {
-      baseline = Optional.of(new Baseline(lastRunNanos, exits.watchRunning(waitedAtStartNanos)));
+      Map<String, Long> startNanos = exits.watchRunning(waitedAtStartNanos);
+      // A service may have been starting while this copy waited, and no wait must shrink by that.
+      listener
+          .firstBaseline()
+          .ifPresent(
+              first ->
+                  startNanos.replaceAll(
+                      (name, own) -> Math.max(own, first.startNanos().getOrDefault(name, 0L))));
+      baseline = Optional.of(new Baseline(lastRunNanos, startNanos));
       soundNanos = now();
       listener.started(baseline.get());
       evidence.beforeFirstFault();

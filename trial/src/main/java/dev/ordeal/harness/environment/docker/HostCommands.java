@@ -13,13 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Runs the user's commands on this machine, so that their calls of Compose reach one trial's
@@ -36,7 +36,7 @@ final class HostCommands implements HostPorts.Copy, AutoCloseable {
   private final HostPorts ports;
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
   private final Map<String, Long> delayNanos = new ConcurrentHashMap<>();
-  private final List<HostProcess> started = new ArrayList<>();
+  private final List<HostProcess> started = new CopyOnWriteArrayList<>();
 
   /**
    * Writes the configuration, which may hold passwords, into a folder that only this user can read.
@@ -111,6 +111,11 @@ final class HostCommands implements HostPorts.Copy, AutoCloseable {
   @Override
   public String project() {
     return project.name();
+  }
+
+  @Override
+  public boolean runsCommand() {
+    return started.stream().anyMatch(HostProcess::isRunning);
   }
 
   @Override

@@ -36,6 +36,8 @@ final class HostPorts implements AutoCloseable {
   interface Copy {
     String project();
 
+    boolean runsCommand();
+
     Set<String> cut();
 
     Map<String, Long> delayNanos();
@@ -172,10 +174,10 @@ final class HostPorts implements AutoCloseable {
     relay.lead(routes);
   }
 
-  /** A program that keeps running on the host may connect between two commands too. */
+  /** A container can start again, and so get other ports, while a client is using them. */
   private synchronized void poll() {
     try {
-      if (reached.isPresent()) {
+      if (reached.filter(copy -> keepsClients || copy.runsCommand()).isPresent()) {
         follow(reached.get());
       }
     } catch (IOException | RuntimeException e) {

@@ -128,6 +128,10 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     }
   }
 
+  List<Container> running() {
+    return client.listContainersCmd().withLabelFilter(Map.of(ComposeProject.PROJECT, name)).exec();
+  }
+
   /** Returns the running containers of {@code compose run}. */
   List<String> oneOffs() {
     return client

@@ -7,6 +7,7 @@ import dev.ordeal.harness.stack.Stack;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * What the copies of one Compose stack share while a search lasts: the ports on this machine, and
@@ -18,7 +19,7 @@ public final class StackCopies implements AutoCloseable {
   private boolean isAlone;
   private boolean lacksNames;
   private Optional<HostPorts> ports = Optional.empty();
-  private Optional<OwnProject> latest = Optional.empty();
+  private final List<OwnProject> launched = new CopyOnWriteArrayList<>();
 
   /** Prepares for copies that run beside each other, or each alone. */
   public StackCopies(boolean isAlone) {
@@ -44,8 +45,8 @@ public final class StackCopies implements AutoCloseable {
     return isAlone;
   }
 
-  synchronized void add(OwnProject copy) {
-    latest = Optional.of(copy);
+  void add(OwnProject copy) {
+    launched.add(copy);
   }
 
   synchronized HostPorts ports(DockerClient client, Stack stack)
@@ -61,13 +62,13 @@ public final class StackCopies implements AutoCloseable {
     return ports.filter(HostPorts::keepsClients).isPresent();
   }
 
-  /** Measures the copy that was started last, which takes a few seconds. */
+  /** Measures the oldest copy that runs, which takes a few seconds. */
   public StackSize size() throws IOException {
-    OwnProject copy;
-    synchronized (this) {
-      copy = latest.orElseThrow();
-    }
-    return StackSize.of(copy);
+    return StackSize.of(
+        launched.stream()
+            .filter(copy -> !copy.running().isEmpty())
+            .findFirst()
+            .orElse(launched.get(0)));
   }
 
   @Override

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -73,11 +72,7 @@ public record StackSize(long bytes, double cores, long freeBytes, int engineCore
   static StackSize of(OwnProject copy) throws IOException {
     DockerClient client = copy.client();
     List<Samples> containers = new ArrayList<>();
-    for (Container each :
-        client
-            .listContainersCmd()
-            .withLabelFilter(Map.of(ComposeProject.PROJECT, copy.name()))
-            .exec()) {
+    for (Container each : copy.running()) {
       containers.add(client.statsCmd(each.getId()).exec(new Samples()));
     }
     for (Samples samples : containers) {

@@ -72,6 +72,10 @@ public final class HostProcess implements Containers.Execution {
         .thenApply(ended -> new Containers.Exit(OptionalInt.of(ended.exitValue()), takeOutput()));
   }
 
+  public boolean isRunning() {
+    return process.isAlive();
+  }
+
   private String takeOutput() {
     String text = outputSoFar();
     try {

@@ -2,6 +2,7 @@ package dev.ordeal.harness.recovery.docker;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.StackCopies;
 import dev.ordeal.harness.environment.docker.StackSize;
@@ -24,6 +25,7 @@ import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -47,6 +49,9 @@ public record DockerPlace(
 
   private static final double SHARE_OF_CORES = 0.67;
 
+  /** How many times larger a stack may still become while it starts. */
+  private static final int GROWTH = 4;
+
   /** Says why a stack can have only one copy at a time, whatever the machine. */
   public static Optional<String> obstacle(ComposeTarget stack) {
     if (ComposeTarget.hostOf(stack).flatMap(HostAccess::shared).isPresent()) {
@@ -67,6 +72,26 @@ public record DockerPlace(
   }
 
   @Override
+  public int roomAtStart() throws IOException {
+    if (asked.equals(OptionalInt.of(1))) {
+      return 1;
+    }
+    StackSize size = copies.size();
+    int fitting = size.bytes() == 0 ? 1 : (int) Math.min(MOST_COPIES, byMemory(size) / GROWTH);
+    // A start also waits for its disk and its timers, so two fit on each core.
+    return Math.min(asked.orElse(Math.max(1, fitting)), 2 * size.engineCores());
+  }
+
+  @Override
+  public Duration startLimit() {
+    return plan.workload().settings().get(CommandWorkload.SETUP_LIMIT);
+  }
+
+  private static double byMemory(StackSize size) {
+    return 1 + SHARE_OF_MEMORY * size.freeBytes() / size.bytes();
+  }
+
+  @Override
   public Room room() throws IOException {
     if (asked.equals(OptionalInt.of(1))) {
       return new Room(1, 1, Optional.empty());
@@ -82,9 +107,8 @@ public record DockerPlace(
     if (size.bytes() == 0) {
       return one("Docker does not say how much memory it needs; --threads sets the number");
     }
-    double byMemory = 1 + SHARE_OF_MEMORY * size.freeBytes() / size.bytes();
     double byCores = SHARE_OF_CORES * size.engineCores() / size.cores();
-    int room = (int) Math.min(MOST_COPIES, Math.min(byMemory, byCores));
+    int room = (int) Math.min(MOST_COPIES, Math.min(byMemory(size), byCores));
     return room > 1
         ? new Room(room, size.engineCores(), Optional.empty())
         : one(

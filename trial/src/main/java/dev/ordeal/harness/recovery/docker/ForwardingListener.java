@@ -53,6 +53,11 @@ abstract class ForwardingListener implements RecoveryListener {
   }
 
   @Override
+  public Optional<Baseline> firstBaseline() {
+    return next.firstBaseline();
+  }
+
+  @Override
   public void awaitTurn(Urgency urgency, Runnable then) {
     next.awaitTurn(urgency, then);
   }

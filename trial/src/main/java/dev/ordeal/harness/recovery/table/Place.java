@@ -4,6 +4,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Where copies of a stack run. Each copy has a thread of its own. */
@@ -34,6 +35,15 @@ public interface Place {
 
   /** Starts a fresh copy, has it do jobs until one does not pass, and removes it. */
   void run(Work work) throws TrialException, IOException;
+
+  /**
+   * Returns how many copies may start together, while the first is slow to start. Its size is not
+   * final then.
+   */
+  int roomAtStart() throws IOException;
+
+  /** Returns the time in which the tests must pass on a fresh copy. */
+  Duration startLimit();
 
   /** Finds the room from the first copy, on which the tests have passed. */
   Room room() throws IOException;

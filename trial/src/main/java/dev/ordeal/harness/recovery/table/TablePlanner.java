@@ -40,6 +40,10 @@ public final class TablePlanner {
   private Optional<Copy> controlCopy = Optional.empty();
 
   private int capacity = 1;
+
+  /** How many copies there were when a further one did not start. */
+  private int ceiling = Integer.MAX_VALUE;
+
   private boolean hadSeveral;
   private boolean isStopped;
 
@@ -87,7 +91,11 @@ public final class TablePlanner {
    * Sets how many copies may exist at a time. It can only grow while the first has had no fault.
    */
   void setCapacity(int room) {
-    capacity = controlCopy.isPresent() ? room : Math.min(capacity, room);
+    capacity = Math.min(room, controlCopy.isPresent() ? ceiling : capacity);
+    copies.stream()
+        .skip(capacity)
+        .filter(each -> each.state() == Copy.State.STARTING)
+        .forEach(Copy::end);
   }
 
   int capacity() {
@@ -123,8 +131,12 @@ public final class TablePlanner {
     return !controls.canTestsFail() && cells.hasAnyBegun();
   }
 
-  /** Returns a copy to launch, if there is room and work for one. */
-  Optional<Copy> addCopy(int mostStarting) {
+  /**
+   * Returns a copy to launch, if there is room and work for one.
+   *
+   * @param savesTime whether it would start before the present copies have done the waiting cells
+   */
+  Optional<Copy> addCopy(int mostStarting, boolean savesTime) {
     long starting = count(Copy.State.STARTING);
     // A copy that is passing its cell will soon be free for the check that the tests can fail.
     boolean hasFreeSoon =
@@ -133,7 +145,7 @@ public final class TablePlanner {
                 each -> each.trial().filter(job -> !cells.of(job).wasSuspected()).isPresent());
     long work =
         forFreshCopies().size()
-            + cells.waiting().count()
+            + (savesTime || workers() == 0 ? cells.waiting().count() : 0)
             + (needsStopAll() && !runs(Job.StopAll.class::isInstance) && !hasFreeSoon ? 1 : 0);
     if (isStopped || copies.size() >= capacity || starting >= Math.min(work, mostStarting)) {
       return Optional.empty();
@@ -150,7 +162,15 @@ public final class TablePlanner {
     return Optional.of(copy);
   }
 
-  private long count(Copy.State state) {
+  /** Returns how many copies take cells, or will once they have started. */
+  int workers() {
+    return (int)
+        copies.stream()
+            .filter(each -> each.state() != Copy.State.ENDING && !(isSeveral() && isControl(each)))
+            .count();
+  }
+
+  long count(Copy.State state) {
     return copies.stream().filter(each -> each.state() == state).count();
   }
 
@@ -165,7 +185,8 @@ public final class TablePlanner {
   /** Hears that a copy beside others does not start, and makes do with those. */
   void doWithout(Copy copy) {
     copy.end();
-    capacity = Math.min(capacity, Math.max(1, copies.size() - 1));
+    ceiling = (int) Math.min(ceiling, Math.max(1, copies.size() - count(Copy.State.ENDING)));
+    capacity = Math.min(capacity, ceiling);
     controls.wantRun();
   }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,11 @@ public final class TableRun {
 
   /** A further copy shares the machine, and so gets this many times as long as the first. */
   private static final int SLOWER_START = 4;
+
+  private static final long SLOW_START_NANOS = 5_000_000_000L;
+
+  /** A first copy with less time to start is not slowed down by others. */
+  private static final long LEAST_HALF_NANOS = 60_000_000_000L;
 
   /** The search that a table belongs to. */
   public interface Host {
@@ -65,9 +71,12 @@ public final class TableRun {
   /** How long the set-up and the tests of the first copy took to pass. */
   private long firstStartNanos;
 
+  /** How long the latest copy took from its launch until its tests passed. */
+  private long lastLaunchNanos;
+
+  private long failingAtStartNanos;
   private boolean takesTurns;
   private int mostStarting = 1;
-  private boolean hasSecond;
   private boolean hasBegunCell;
   private Optional<Unfit> unfit = Optional.empty();
   private Optional<Throwable> error = Optional.empty();
@@ -82,13 +91,34 @@ public final class TableRun {
   public Optional<Unfit> run() throws TrialException, IOException {
     try (ShutdownHook hook = new ShutdownHook(this::interrupt)) {
       hook.install();
+      startBesideSlowFirst();
       Optional<Baseline> first = runUntil(() -> baseline.isPresent());
-      if (first.isPresent()) {
-        makeRoom(first.get());
-      }
+      first.ifPresent(started -> measure(place::room, room -> use(room, started)));
       runUntil(() -> false);
     }
     return outcome();
+  }
+
+  /**
+   * Lets further copies start while the first is slow to. They run nothing on the host before it
+   * has started, and leave it the machine for the second half of its time.
+   */
+  private void startBesideSlowFirst() {
+    long half = place.startLimit().toNanos() / 2;
+    if (half < LEAST_HALF_NANOS
+        || runUntil(() -> baseline.isPresent() || failingAtStartNanos > SLOW_START_NANOS)
+            .isPresent()) {
+      return;
+    }
+    measure(
+        place::roomAtStart,
+        room -> {
+          planner.setCapacity(room);
+          mostStarting = room;
+        });
+    if (runUntil(() -> baseline.isPresent() || failingAtStartNanos > half).isEmpty()) {
+      change(() -> planner.setCapacity(1));
+    }
   }
 
   private synchronized Optional<Baseline> runUntil(BooleanSupplier isDone) {
@@ -115,11 +145,16 @@ public final class TableRun {
       return;
     }
     applyLimits();
-    // Whether copies can exist side by side is only known once a second one has started.
-    planner.addCopy(hasSecond ? mostStarting : 1).ifPresent(this::launch);
+    // A start slows the other copies down, and must leave its own the time for a cell.
+    boolean savesTime =
+        baseline
+            .map(first -> timeLeft(first, planner.workers()).minus(first.watchLength()))
+            .map(left -> left.toNanos() > 2 * lastLaunchNanos)
+            .orElse(true);
+    planner.addCopy(mostStarting, savesTime).ifPresent(this::launch);
     turns.grant(System.nanoTime());
     host.working(status());
-    baseline.map(this::timeLeft).ifPresent(host::endsIn);
+    baseline.map(first -> timeLeft(first, planner.capacity() - 1)).ifPresent(host::endsIn);
   }
 
   private void applyLimits() {
@@ -130,20 +165,29 @@ public final class TableRun {
     }
   }
 
-  private void makeRoom(Baseline first) {
+  private interface Measurement<T> {
+    T take() throws IOException;
+  }
+
+  /** Measures without the lock, since that takes seconds. The search may have ended by then. */
+  private <T> void measure(Measurement<T> measurement, Consumer<T> use) {
     try {
-      Place.Room room = place.room();
-      change(() -> use(room, first));
+      if (!hasEnded()) {
+        T measured = measurement.take();
+        change(() -> Optional.of(measured).filter(any -> !hasEnded()).ifPresent(use));
+      }
     } catch (IOException | RuntimeException e) {
-      // The first copy may have been removed meanwhile, for a reason of its own.
-      change(() -> unfit.ifPresentOrElse(any -> {}, () -> fail(e)));
+      if (!hasEnded()) {
+        fail(e);
+      }
     }
   }
 
+  private synchronized boolean hasEnded() {
+    return unfit.isPresent() || error.isPresent() || planner.isOver();
+  }
+
   private void use(Place.Room room, Baseline first) {
-    if (unfit.isPresent() || error.isPresent()) {
-      return;
-    }
     planner.setCapacity(room.copies());
     mostStarting = room.starts();
     room.limit().ifPresent(host::note);
@@ -152,18 +196,17 @@ public final class TableRun {
             .formatted(
                 Phrases.seconds(first.runNanos()),
                 planner.capacity() == 1 ? "one copy" : "up to " + planner.capacity() + " copies",
-                Phrases.count(timeLeft(first).toMinutes() + 1, "minute"),
+                Phrases.count(timeLeft(first, planner.capacity() - 1).toMinutes() + 1, "minute"),
                 Phrases.count(planner.cells().outlook().size(), "cell")));
   }
 
-  private Duration timeLeft(Baseline first) {
+  private Duration timeLeft(Baseline first, int copies) {
     List<TimeLeft.Running> running = new ArrayList<>();
     for (Worker each : workers) {
       Duration elapsed = Duration.ofNanos(System.nanoTime() - each.sinceNanos);
       each.copy.trial().ifPresent(job -> running.add(new TimeLeft.Running(job, elapsed)));
     }
-    return new TimeLeft(planner.cells(), first, takesTurns)
-        .of(running, Math.max(1, planner.capacity() - 1));
+    return new TimeLeft(planner.cells(), first, takesTurns).of(running, Math.max(1, copies));
   }
 
   private String status() {
@@ -173,7 +216,7 @@ public final class TableRun {
             .map(job -> planner.cells().of(job).cell().name())
             .distinct()
             .toList();
-    if (workers.size() == 1) {
+    if (workers.size() == 1 || (baseline.isEmpty() && !workers.isEmpty())) {
       return cells.stream().map(name -> name + ": ").collect(Collectors.joining())
           + workers.get(0).activity;
     }
@@ -184,6 +227,9 @@ public final class TableRun {
 
   private void launch(Copy copy) {
     Worker worker = new Worker(copy, !workers.isEmpty());
+    if (baseline.isEmpty() && !worker.isFurther) {
+      turns.reserveFor(copy);
+    }
     Thread thread = new Thread(worker, "ordeal-copy");
     thread.setDaemon(true);
     workers.add(worker);
@@ -223,6 +269,7 @@ public final class TableRun {
   private final class Worker implements Place.Work, Runnable {
     private final Copy copy;
     private final boolean isFurther;
+    private final long launchNanos = System.nanoTime();
     private String activity = "starting the stack";
 
     /** When its job began; before the first, when the tests first ran. */
@@ -264,9 +311,10 @@ public final class TableRun {
     }
 
     private void doWithout(String why) {
-      int before = planner.capacity();
       planner.doWithout(copy);
-      if (planner.capacity() < before) {
+      // Those that are still starting are likely to fail alike.
+      if (workers.stream()
+          .noneMatch(each -> each.isFurther && each.copy.state() == Copy.State.STARTING)) {
         host.note(
             "Ordeal uses %s of the stack, since a further one did not start beside it: %s"
                 .formatted(
@@ -275,7 +323,8 @@ public final class TableRun {
     }
 
     private void endUnfit(RecoveryResult why, Optional<Cell> cell) {
-      unfit = unfit.or(() -> Optional.of(new Unfit(why, cell, planner.hadSeveral())));
+      boolean wasAmongCopies = cell.isPresent() ? planner.hadSeveral() : workers.size() > 1;
+      unfit = unfit.or(() -> Optional.of(new Unfit(why, cell, wasAmongCopies)));
       planner.stop();
     }
 
@@ -298,7 +347,7 @@ public final class TableRun {
     public void say(String words) {
       change(
           () -> {
-            if (!planner.hadSeveral()) {
+            if (!isFurther && workers.size() == 1) {
               host.say(words);
             }
           });
@@ -313,8 +362,9 @@ public final class TableRun {
     public void started(Baseline own) {
       change(
           () -> {
-            hasSecond |= isFurther;
-            if (baseline.isEmpty()) {
+            lastLaunchNanos = System.nanoTime() - launchNanos;
+            if (baseline.isEmpty() && !isFurther) {
+              turns.open();
               baseline = Optional.of(own);
               firstStartNanos = System.nanoTime() - sinceNanos;
             }
@@ -339,7 +389,9 @@ public final class TableRun {
       sinceNanos =
           hasRunTests ? sinceNanos + run.waitedNanos() : now - run.endedNanos() + run.beganNanos();
       hasRunTests = true;
-      if (isFurther
+      if (!isFurther && !run.isGood()) {
+        failingAtStartNanos = now - sinceNanos;
+      } else if (baseline.isPresent()
           && !run.isGood()
           && now - sinceNanos > Baseline.SLACK.toNanos() + SLOWER_START * firstStartNanos) {
         doWithout(
@@ -399,6 +451,13 @@ public final class TableRun {
     public Optional<String> knownStuck() {
       synchronized (TableRun.this) {
         return copy.trial().flatMap(planner.cells()::knownStuck);
+      }
+    }
+
+    @Override
+    public Optional<Baseline> firstBaseline() {
+      synchronized (TableRun.this) {
+        return baseline;
       }
     }
 

@@ -24,7 +24,17 @@ final class Turns {
 
   private final List<Request> queue = new ArrayList<>();
   private Optional<Copy> holder = Optional.empty();
+  private Optional<Copy> reserved = Optional.empty();
   private long freeSinceNanos;
+
+  /** Gives turns only to this copy, until they are {@link #open}. */
+  void reserveFor(Copy copy) {
+    reserved = Optional.of(copy);
+  }
+
+  void open() {
+    reserved = Optional.empty();
+  }
 
   void request(Copy copy, Urgency urgency, Runnable then, long nowNanos) {
     queue.add(new Request(copy, urgency, nowNanos, then));
@@ -51,7 +61,7 @@ final class Turns {
   void grant(long nowNanos) {
     queue.removeIf(request -> request.copy().state() == Copy.State.ENDING);
     queue.stream()
-        .filter(any -> holder.isEmpty())
+        .filter(request -> holder.isEmpty() && reserved.stream().allMatch(request.copy()::equals))
         .min(Comparator.comparing(request -> request.urgencyAt(nowNanos)))
         .filter(
             request ->

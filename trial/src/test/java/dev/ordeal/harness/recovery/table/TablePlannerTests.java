@@ -104,9 +104,9 @@ class TablePlannerTests {
 
     MadeUp run() {
       while (!planner.isOver() && now < 100_000) {
-        for (Optional<Copy> copy = planner.addCopy(2);
+        for (Optional<Copy> copy = planner.addCopy(2, random.nextBoolean());
             copy.isPresent();
-            copy = planner.addCopy(2)) {
+            copy = planner.addCopy(2, random.nextBoolean())) {
           launch(copy.get());
         }
         Event next = events.remove();

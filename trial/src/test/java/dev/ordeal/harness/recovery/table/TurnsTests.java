@@ -45,4 +45,16 @@ class TurnsTests {
 
     assertThat(granted).containsExactly(first, low);
   }
+
+  @Test
+  void further_copies_get_no_turn_until_the_first_has_started() {
+    turns.reserveFor(new Copy());
+    Copy further = ask(Urgency.HIGH, 0);
+    assertThat(granted).isEmpty();
+
+    turns.open();
+    turns.grant(SECOND);
+
+    assertThat(granted).containsExactly(further);
+  }
 }
