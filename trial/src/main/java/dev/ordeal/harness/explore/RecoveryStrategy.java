@@ -194,7 +194,7 @@ public final class RecoveryStrategy implements Strategy {
   @Override
   public synchronized void learn(SeedPath path, SimulatedTrial run) {
     if (path.kind() == SeedPath.Kind.CELL) {
-      // A trial can also fail by another rule than that of recovery.
+      // The planner needs only the outcome, and a trial can be invalid without any recovery result.
       (run.verdict().status() == Verdict.Status.INVALID
               ? Optional.of(RecoveryResult.of(RecoveryResult.Outcome.BROKEN, ""))
               : RecoveryResult.in(run.history()).filter(each -> !each.outcome().isUnfit()))

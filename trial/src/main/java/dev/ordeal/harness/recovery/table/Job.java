@@ -11,7 +11,7 @@ public sealed interface Job {
   /**
    * Injects the fault of a cell, and waits for the recovery.
    *
-   * @param number that of its trial among the {@code RecoveryTrials}
+   * @param number the number of its trial in the {@code RecoveryTrials}
    */
   record OfCell(int number, Kind kind, List<WalkStep> steps) implements Job {}
 

@@ -49,7 +49,7 @@ public final class TableRun {
 
     boolean takesCells();
 
-    /** Returns whether even the cells that have begun are no longer needed. */
+    /** Returns whether the search is to end now, without finishing the cells that have begun. */
     boolean hasEnough();
   }
 
@@ -190,6 +190,7 @@ public final class TableRun {
   private void use(Place.Room room, Baseline first) {
     planner.setCapacity(room.copies());
     mostStarting = room.starts();
+    turns.open();
     room.limit().ifPresent(host::note);
     host.say(
         "the tests pass in %s; with %s of the stack, the table needs about %s for %s, plus the time that services take to come back"
@@ -301,12 +302,11 @@ public final class TableRun {
     }
 
     private void failed(TrialException e) {
-      if (isFurther
-          && copy.state() == Copy.State.STARTING
-          && e.kind() != TrialException.Kind.INTERRUPTED) {
-        doWithout(e.getMessage());
-      } else {
+      boolean isOfLaunch = isFurther && !hasRunTests && e.kind() != TrialException.Kind.INTERRUPTED;
+      if (!isOfLaunch) {
         fail(e);
+      } else if (copy.state() == Copy.State.STARTING) {
+        doWithout(e.getMessage());
       }
     }
 
@@ -364,7 +364,6 @@ public final class TableRun {
           () -> {
             lastLaunchNanos = System.nanoTime() - launchNanos;
             if (baseline.isEmpty() && !isFurther) {
-              turns.open();
               baseline = Optional.of(own);
               firstStartNanos = System.nanoTime() - sinceNanos;
             }

@@ -53,7 +53,7 @@ public final class PortRelay implements AutoCloseable {
     }
   }
 
-  /** Holds the first of these ports that is free, or any port if there are no choices. */
+  /** Holds the first free port among the choices. Without choices, the kernel picks one. */
   public Optional<Port> hold(List<Integer> choices, boolean isUdp) throws IOException {
     // A port that the kernel chooses for one address may be taken on the other.
     for (int number : choices.isEmpty() ? List.of(0, 0, 0) : choices) {
