@@ -29,6 +29,7 @@ class DockerCopiesTests {
 
   @TempDir private Path folder;
   private int port;
+  private String recoveryLimit = "1s";
 
   /** Asks the web service through its published port. */
   private String visit;
@@ -53,7 +54,7 @@ class DockerCopiesTests {
                 "explore",
                 "--compose=" + files + "," + more,
                 "--store=" + folder,
-                "--set=recovery-limit=1s"),
+                "--set=recovery-limit=" + recoveryLimit),
             Stream.of(options),
             Stream.of("--", "bash", "-c", tests))
         .flatMap(words -> words)
@@ -188,6 +189,7 @@ class DockerCopiesTests {
   @ValueSource(strings = {"INT", "KILL"})
   void a_search_holds_its_ports_keeps_its_suspicions_and_leaves_nothing(String signal)
       throws Exception {
+    recoveryLimit = "10m"; // No suspicion is decided before the signal.
     String[] command = command(BUGGY, "", visit, "--threads=6");
     List<String> java =
         List.of(
@@ -202,6 +204,7 @@ class DockerCopiesTests {
             .redirectErrorStream(true)
             .start();
     String own = "ordeal-" + search.pid() + "-";
+    Path record;
     try (BufferedReader output = search.inputReader(UTF_8)) {
       assertThat(output.lines().filter(line -> line.startsWith("suspected: ")).findFirst())
           .isPresent();
@@ -209,6 +212,7 @@ class DockerCopiesTests {
       while (search.isAlive() && shell("docker network ls -qf name=" + own).lines().count() < 6) {
         Thread.sleep(500);
       }
+      record = folder.resolve("searches/latest/search.json").toRealPath();
       assertEnds(Result.of(command), 254, "port %s of service web is in use".formatted(port));
       shell("kill -%s %s".formatted(signal, search.pid()));
       search.waitFor();
@@ -220,7 +224,7 @@ class DockerCopiesTests {
       assertEnds(Result.of("clean"), 0, own);
     }
 
-    assertThat(Files.readString(folder.resolve("searches/latest/search.json")))
+    assertThat(Files.readString(record))
         .contains("SUSPECTED", "no answer from the counter");
     assertThat(shell("docker ps -a --no-trunc; docker network ls; docker volume ls"))
         .doesNotContain(own, "-" + search.pid());
