@@ -478,18 +478,18 @@ class DockerSearchTests {
 
   @Test
   @Tag("nightly")
-  void a_container_that_docker_cannot_start_again_is_an_error_of_the_harness() throws Exception {
-    Path program =
-        Files.copy(Path.of("../samples/recovery/app/counter.pl"), folder.resolve("c.pl"));
-    String files =
-        with(FIXED, "services: {counter: {volumes: ['%s:/etc/hostid:ro']}}".formatted(program));
-    // Amid the outage, the tests turn a file that the stopped service mounts into a folder.
+  void a_container_that_docker_cannot_start_again_is_an_error_of_the_harness() {
+    // Amid the outage, the tests put the stopped service into a network, and remove that network.
     String tests =
-        "docker compose exec -T counter true || { rm %s; mkdir %<s; }".formatted(program);
+        """
+  docker compose exec -T counter true && exit
+  docker network create gone-$$
+  docker network connect gone-$$ $(docker compose ps -aq counter)
+  docker network rm gone-$$""";
 
     Result result =
         explore(
-            files, "--services=counter", "--nemesis=kill", "--shard=2/4", "--", "sh", "-c", tests);
+            FIXED, "--services=counter", "--nemesis=kill", "--shard=2/4", "--", "sh", "-c", tests);
 
     assertEnds(result, 255, "Docker cannot start");
   }
