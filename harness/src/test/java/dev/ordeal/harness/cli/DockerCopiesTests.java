@@ -224,8 +224,7 @@ class DockerCopiesTests {
       assertEnds(Result.of("clean"), 0, own);
     }
 
-    assertThat(Files.readString(record))
-        .contains("SUSPECTED", "no answer from the counter");
+    assertThat(Files.readString(record)).contains("SUSPECTED", "no answer from the counter");
     assertThat(shell("docker ps -a --no-trunc; docker network ls; docker volume ls"))
         .doesNotContain(own, "-" + search.pid());
   }
