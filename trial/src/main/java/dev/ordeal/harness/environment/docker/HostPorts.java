@@ -12,6 +12,7 @@ import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -147,6 +148,7 @@ final class HostPorts implements AutoCloseable {
     if (!isReached(copy) || held.isEmpty()) {
       return;
     }
+    InetAddress loopback = InetAddress.getAllByName("127.0.0.1")[0];
     Map<Inner, PortRelay.Route> found = new HashMap<>();
     Map<String, String> labels =
         Map.of(ComposeProject.PROJECT, copy.project(), ComposeProject.ONE_OFF, "False");
@@ -161,7 +163,7 @@ final class HostPorts implements AutoCloseable {
                   port.getPrivatePort(),
                   port.getType()),
               new PortRelay.Route(
-                  new InetSocketAddress("127.0.0.1", port.getPublicPort()),
+                  new InetSocketAddress(loopback, port.getPublicPort()),
                   copy.cut().contains(name),
                   copy.delayNanos().getOrDefault(name, 0L)));
         }
