@@ -39,6 +39,10 @@ final class CommandContainers implements AutoCloseable {
   private volatile Optional<ContainerReplacer> replacer = Optional.empty();
   private Optional<HostCommands> host = Optional.empty();
   private Optional<String> holder = Optional.empty();
+
+  /** Compose hands these to an idle container by their names, so they are not deleted with it. */
+  private List<String> handedOn = List.of();
+
   private final ExecutorService workers = DockerEnvironment.workers();
 
   CommandContainers(OwnProject project, HelperContainers helpers, Optional<ServicesTarget> stack)
@@ -125,6 +129,7 @@ final class CommandContainers implements AutoCloseable {
 
   void leaveIdle(List<String> services) {
     try {
+      handedOn = replacer.orElseThrow().anonymousVolumes(services);
       replacer.orElseThrow().replaceByIdle(services, Files.readAllBytes(idleProgram()));
     } catch (IOException | EnvironmentException e) {
       throw new IllegalStateException(e.getMessage(), e);
@@ -241,6 +246,9 @@ final class CommandContainers implements AutoCloseable {
     workers.shutdownNow();
     folders.close();
     holder.ifPresent(id -> DockerCleanup.attempt(id, () -> helpers.remove(id)));
+    // The engine refuses this for a volume that one of the user's containers has too.
+    handedOn.forEach(
+        name -> DockerCleanup.attempt(name, () -> project.client().removeVolumeCmd(name).exec()));
     host.ifPresent(HostCommands::close);
   }
 }

@@ -170,6 +170,19 @@ final class ContainerReplacer {
     file.upOnly(engine, project.name(), idle, List.of("--detach", "--no-recreate"), services);
   }
 
+  /**
+   * Returns the volumes that the engine has made for these services, and the file does not name.
+   */
+  List<String> anonymousVolumes(List<String> services) {
+    String text = config.root().toString();
+    return services.stream()
+        .flatMap(this::containersOf)
+        .flatMap(container -> container.getMounts().stream())
+        .map(mount -> Objects.toString(mount.getName(), ""))
+        .filter(name -> name.matches(ANONYMOUS) && !text.contains(name))
+        .toList();
+  }
+
   private Stream<InspectContainerResponse> containersOf(String service) {
     return ComposeProject.created(project.client(), project.name(), List.of(service)).stream()
         .map(ContainerState::getContainerInfo);
