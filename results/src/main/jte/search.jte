@@ -81,6 +81,27 @@
     @endif
     </section>
 @endif
+@if(!search.warnings().isEmpty())
+    <section id="warnings">
+    <h2>Warnings</h2>
+    @for(var warning : search.warnings())
+        <article class="failure">
+        <h3><span class="badge doubtful">warning</span> ${warning.title()}</h3>
+        @for(var diagnosis : warning.diagnoses())
+            @template.diagnosis(diagnosis = diagnosis, run = ".")
+        @endfor
+        <details>
+        <summary>Steps</summary>
+        <pre class="command"><code>${warning.steps()}</code></pre>
+        </details>
+        <p class="note">Is it fixed? <code>${warning.command()}</code></p>
+        </article>
+    @endfor
+    </section>
+@endif
+@if(!search.calls().isEmpty())
+    @template.calls(table = new dev.ordeal.report.search.CallTable(search.calls()))
+@endif
 @if(search.tried().trials() > 1 && search.recovery().isEmpty())
     <section id="behaviour">
     <h2>New behaviour over time</h2>

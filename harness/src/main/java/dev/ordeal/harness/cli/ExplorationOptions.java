@@ -52,7 +52,7 @@ final class ExplorationOptions {
       names = "--nemesis",
       paramLabel = "FAULTS|all",
       description =
-          "Faults that the search may inject; with walk, only walks (default: all; on Docker, main).")
+          "Faults that the search may inject; with walk, only walks (default: all; on Docker, those of main and broken calls).")
   private String nemesis;
 
   @Option(
@@ -85,7 +85,7 @@ final class ExplorationOptions {
   }
 
   ExplorationSpace onDocker(Registry registry, HostAccess host) {
-    return chosen(null, ExplorationSpace.MAIN).onDocker(registry, host, settings.all());
+    return chosen(null, ExplorationSpace.DEFAULT).onDocker(registry, host, settings.all());
   }
 
   Registry registry() {

@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.compose.NoTestsException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -122,6 +123,9 @@ final class ExploreCommand implements Callable<Integer> {
           "Scenarios of accepted failures. They run first, and only other failures count.")
   private Path known;
 
+  @Option(names = "--strict", description = "Count each warning of a stack as a failure.")
+  private boolean strict;
+
   @Option(
       names = "--threads",
       paramLabel = "N",
@@ -155,6 +159,14 @@ final class ExploreCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     try {
+      if (strict) {
+        if (options.compose().isEmpty()
+            || spec.commandLine().getParseResult().hasMatchedOption("--target")) {
+          throw new IllegalArgumentException(
+              "--strict needs a stack with its own tests, since only that has warnings: give --compose, and no --target");
+        }
+        options.settings().all().put(CommandWorkload.STRICT.name(), "true");
+      }
       for (String option : List.of("--plant", "--corpus", "--coverage", "--nodes", "--date")) {
         if (docker().isPresent() && spec.commandLine().getParseResult().hasMatchedOption(option)) {
           throw new IllegalArgumentException(
@@ -319,6 +331,12 @@ final class ExploreCommand implements Callable<Integer> {
       all.put("failures", search.failures());
       if (!search.recovery().isEmpty()) {
         all.put("recovery", search.recovery());
+      }
+      if (!search.calls().isEmpty()) {
+        all.put("calls", search.calls());
+      }
+      if (!search.warnings().isEmpty()) {
+        all.put("warnings", search.warnings());
       }
       all.put("page", result.page().path().toString());
       lines.ifPresent(report -> all.put("lineCoverage", report));

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.CallTable;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
@@ -28,6 +29,11 @@ final class FailureTable {
       RecoveryTable recovery = new RecoveryTable(search.recovery());
       lines.addAll(RecoveryText.table(recovery, Terminal.out()));
       lines.addAll(recovery.remarks());
+    }
+    if (!search.calls().isEmpty()) {
+      CallTable calls = new CallTable(search.calls());
+      lines.add("\ncalls  " + calls.summary());
+      lines.addAll(calls.remarks());
     }
     if (!search.failedStart().isEmpty()) {
       lines.add(search.failedStart());
@@ -64,6 +70,13 @@ final class FailureTable {
                         : each.file() + ": " + each.words()));
     notes.forEach(each -> lines.add("note: " + each));
     lines.addAll(diagnoses(page));
+    for (FailureEntry each : search.warnings()) {
+      lines.addAll(
+          RecoveryText.warning(
+              each.diagnoses().get(0),
+              List.of(new Diagnosis.Line("again", each.command())),
+              Terminal.out()));
+    }
     lines.addAll(summary);
     if (search.count(State.NEW) > 0 && (!plain.isEmpty() || !search.known().isEmpty())) {
       lines.add(

@@ -76,14 +76,23 @@ final class RecoveryText {
    * commands, which are not wrapped.
    */
   static List<String> failure(Diagnosis diagnosis, List<Diagnosis.Line> paths, Terminal terminal) {
+    return finding(terminal.red("FAILED"), diagnosis, paths, terminal);
+  }
+
+  /** Returns a warning in the same form. */
+  static List<String> warning(Diagnosis diagnosis, List<Diagnosis.Line> paths, Terminal terminal) {
+    return finding(terminal.yellow("WARNING"), diagnosis, paths, terminal);
+  }
+
+  private static List<String> finding(
+      String kind, Diagnosis diagnosis, List<Diagnosis.Line> paths, Terminal terminal) {
     int indent =
         GAP
             + Stream.concat(diagnosis.lines().stream(), paths.stream())
                 .mapToInt(line -> GAP + line.label().length())
                 .max()
                 .orElse(0);
-    List<String> lines =
-        new ArrayList<>(List.of("", terminal.red("FAILED") + "  " + diagnosis.title()));
+    List<String> lines = new ArrayList<>(List.of("", kind + "  " + diagnosis.title()));
     diagnosis.lines().stream()
         .collect(
             Collectors.groupingBy(Diagnosis.Line::label, LinkedHashMap::new, Collectors.toList()))

@@ -132,6 +132,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
       case FAILED ->
           "open the page to see what happened; after a fix, run " + failures().get(0).command();
       case PASSED -> {
+        if (!search().warnings().isEmpty()) {
+          yield "open the page for the usual fixes of the warnings; with --strict they fail a search";
+        }
         if (!isTooShort()
             && search().recovery().stream()
                 .noneMatch(cell -> cell.state() == RecoveryCell.State.NOT_TRIED)) {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.VerdictJson;
 import dev.ordeal.harness.FailureMessage;
@@ -40,6 +41,10 @@ record TrialSummary(TrialPlan plan, TrialResult result, Availability availabilit
           .ifPresent(
               details -> {
                 details.diagnoses().forEach(each -> text.append(each.text().indent(2)));
+                for (Diagnosis each : details.warnings()) {
+                  text.append("warning: ").append(each.title()).append('\n');
+                  text.append(each.text().indent(2));
+                }
                 details.caveats().forEach(each -> text.append("note: ").append(each).append('\n'));
               });
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.nightly;
 
 import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
@@ -14,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -143,13 +145,19 @@ public final class JunitXml {
   }
 
   /**
-   * A search is a suite with a case for its trials, and one for each failure and each cell of its
-   * table. Known ones are skipped.
+   * A search is a suite with a case for its trials, and one for each failure, warning, cell and
+   * broken call. Known failures and warnings are skipped.
    */
   private static void search(
       XMLStreamWriter xml, SearchRecord search, String name, Instant started, int id)
       throws XMLStreamException {
-    List<Case> cells = search.recovery().stream().map(cell -> ofCell(cell, search)).toList();
+    List<Case> cells =
+        Stream.of(
+                search.recovery().stream().map(cell -> ofCell(cell, search)),
+                search.calls().stream().flatMap(call -> ofCall(call, search)),
+                search.warnings().stream().map(JunitXml::ofWarning))
+            .flatMap(some -> some)
+            .toList();
     long nanos = search.millis() * 1_000_000;
     boolean isError =
         !search.errors().isEmpty()
@@ -221,8 +229,7 @@ public final class JunitXml {
           case RECOVERED, VALID, CRASH -> Optional.empty();
           case NOT_TRIED, NO_EFFECT, NO_VERDICT, UNTESTED -> Optional.of("skipped");
           case UNCLEAR, SUSPECTED -> Optional.of("error");
-          case DOWNTIME, TWICE, NEVER, LOST, INVALID ->
-              Optional.of(search.outcome() == SearchRecord.Outcome.FAILED ? "failure" : "skipped");
+          case DOWNTIME, TWICE, NEVER, LOST, INVALID -> Optional.of(failedOrKnown(search));
         };
     Optional<Diagnosis> diagnosis = cell.diagnoses().stream().findFirst();
     return new Case(
@@ -231,6 +238,32 @@ public final class JunitXml {
         cell.text(),
         diagnosis.map(Diagnosis::title).orElse(cell.words()),
         diagnosis.map(Diagnosis::text).orElse(cell.words()));
+  }
+
+  private static Stream<Case> ofCall(CallRow call, SearchRecord search) {
+    return call.attempts().stream()
+        .filter(CallRow.Attempt::wasBroken)
+        .map(
+            attempt ->
+                new Case(
+                    call.title() + ": " + attempt.fault().heading(),
+                    switch (attempt.state()) {
+                      case HONEST_ERROR, HANDLED, WARNING -> Optional.empty();
+                      case LEFT_OUT, NOT_MET, NOT_CONFIRMED, UNCLEAR -> Optional.of("skipped");
+                      case SUSPECTED -> Optional.of("error");
+                      case FAILED -> Optional.of(failedOrKnown(search));
+                    },
+                    attempt.text(),
+                    attempt.finding(),
+                    attempt.finding()));
+  }
+
+  private static String failedOrKnown(SearchRecord search) {
+    return search.outcome() == SearchRecord.Outcome.FAILED ? "failure" : "skipped";
+  }
+
+  private static Case ofWarning(FailureEntry warning) {
+    return new Case(warning.title(), Optional.of("skipped"), "warning", warning.title(), "");
   }
 
   private static long count(List<Case> cases, String element) {

@@ -108,7 +108,7 @@ record NightSearch(
             word("target").orElse(word("compose").isPresent() ? TestCommandsTarget.NAME : "paxos"),
             word("node"),
             word("workload"),
-            word("nemesis").orElse(isOnDocker() ? ExplorationSpace.MAIN : "all"),
+            word("nemesis").orElse(isOnDocker() ? ExplorationSpace.DEFAULT : "all"),
             word("plant"),
             word("compose"),
             word("services"));

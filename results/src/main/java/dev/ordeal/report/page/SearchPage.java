@@ -22,6 +22,9 @@ public record SearchPage(SearchRecord search, RunDirectory directory) {
   /** Writes the record and the page. */
   public void write() throws IOException {
     search.write(directory);
+    if (!search.warnings().isEmpty()) {
+      StackFailure.writeFixes(directory);
+    }
     directory.write(
         path(),
         PageLayout.of(search.title() + " · " + search.subject(), "Times are in UTC.")
@@ -33,7 +36,7 @@ public record SearchPage(SearchRecord search, RunDirectory directory) {
       case FAILED -> "invalid";
       case ERROR, UNKNOWN -> "unknown";
       case UNFINISHED -> "none";
-      case PASSED -> "valid";
+      case PASSED -> search.warnings().isEmpty() ? "valid" : "unknown";
     };
   }
 

@@ -32,7 +32,10 @@ public record Diagnosis(String title, String group, List<Line> lines, Symptom sy
     DATA_ON_NO_VOLUME,
     LOST_WORK,
     DOUBLED_WORK,
-    DROPPED_REQUESTS;
+    DROPPED_REQUESTS,
+    CONFIRMS_A_LOST_WRITE,
+    WAITS_WITHOUT_A_LIMIT,
+    RECOVERS_LATE;
 
     public String heading() {
       return Phrases.capitalized(name().toLowerCase(Locale.ROOT).replace('_', ' '));

@@ -36,6 +36,8 @@ import java.util.stream.Stream;
  * @param connections those of all its trials
  * @param phases where its time went
  * @param failedStart says why a fresh stack did not start or pass its tests; empty if all did
+ * @param calls the calls of a stack on Docker, with what breaking each did
+ * @param warnings what a stack has done wrong without failing; they never change the outcome
  */
 public record SearchRecord(
     String name,
@@ -51,7 +53,9 @@ public record SearchRecord(
     @JsonSetter(nulls = Nulls.AS_EMPTY) String subject,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Connection> connections,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Phase> phases,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) String failedStart) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) String failedStart,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<CallRow> calls,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<FailureEntry> warnings) {
   /** The folder of searches in a run store. */
   public static final String FOLDER = "searches";
 
@@ -96,7 +100,7 @@ public record SearchRecord(
       List<String> notes) {
     this(
         name, command, known, ended, millis, failures, tried, errors, notes, List.of(), name,
-        List.of(), List.of(), "");
+        List.of(), List.of(), "", List.of(), List.of());
   }
 
   /** Returns the record of a search that has not run. */
@@ -124,6 +128,7 @@ public record SearchRecord(
             || lacksVerdicts()
             || !failedStart.isEmpty()
             || new RecoveryTable(recovery).isDoubtful()
+            || new CallTable(calls).hasSuspicion()
         ? Outcome.UNKNOWN
         : Outcome.PASSED;
   }
@@ -137,16 +142,33 @@ public record SearchRecord(
     return failures.stream().filter(each -> each.state() == state).count();
   }
 
-  /** Returns the outcome in a few words. */
+  /** Returns the outcome in a few words, with the number of warnings. */
   public String title() {
-    return switch (outcome()) {
-      case FAILED ->
-          count(State.NEW) == 0 ? "back again" : Quantities.count(count(State.NEW), "new failure");
-      case ERROR -> "harness error";
-      case UNFINISHED -> "not finished";
-      case UNKNOWN -> "unknown";
-      case PASSED -> failures.isEmpty() ? "nothing found" : "nothing new";
-    };
+    String warned = Quantities.count(warnings.size(), "warning");
+    String outcome =
+        switch (outcome()) {
+          case FAILED ->
+              count(State.NEW) == 0 ? "back again" : Quantities.count(newBugs(), "new failure");
+          case ERROR -> "harness error";
+          case UNFINISHED -> "not finished";
+          case UNKNOWN -> "unknown";
+          case PASSED ->
+              warnings.isEmpty()
+                  ? failures.isEmpty() ? "nothing found" : "nothing new"
+                  : failures.isEmpty() ? "no failure" : "no new failure";
+        };
+    return warnings.isEmpty() ? outcome : outcome + ", " + warned;
+  }
+
+  /** The failures of a stack count once if they differ only in the kind of fault. */
+  private long newBugs() {
+    List<FailureEntry> fresh = failures.stream().filter(each -> each.state() == State.NEW).toList();
+    return fresh.stream().filter(each -> each.diagnoses().isEmpty()).count()
+        + fresh.stream()
+            .flatMap(each -> each.diagnoses().stream())
+            .map(Diagnosis::group)
+            .distinct()
+            .count();
   }
 
   /** Returns one line such as {@code 1 new, 2 known in 512 trials}. */
@@ -202,7 +224,9 @@ public record SearchRecord(
         subject,
         connections,
         phases,
-        failedStart);
+        failedStart,
+        calls,
+        warnings);
   }
 
   /**
@@ -241,7 +265,16 @@ public record SearchRecord(
         subject.equals(name) ? other.subject : subject,
         Tried.both(connections, other.connections).stream().distinct().toList(),
         millis >= other.millis ? phases : other.phases,
-        failedStart.isEmpty() ? other.failedStart : failedStart);
+        failedStart.isEmpty() ? other.failedStart : failedStart,
+        CallTable.merged(calls, other.calls),
+        Tried.both(
+            warnings,
+            other.warnings.stream()
+                .filter(
+                    each ->
+                        warnings.stream()
+                            .noneMatch(own -> own.expectation().equals(each.expectation())))
+                .toList()));
   }
 
   private List<FailureEntry> acceptable() {

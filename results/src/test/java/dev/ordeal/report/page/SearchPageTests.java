@@ -36,7 +36,9 @@ class SearchPageTests {
                 "shop",
                 List.of(),
                 List.of(),
-                ""),
+                "",
+                List.of(),
+                List.of()),
             new RunStore(store).create("shop", Instant.EPOCH));
 
     page.write();

@@ -68,6 +68,15 @@ public interface Containers {
   default void hinderHost(String node, boolean isCut, long delayNanos) {}
 
   /**
+   * Returns the taps of this stack.
+   *
+   * @param tests the service whose calls are requests of the tests
+   */
+  default CallTaps taps(Optional<String> tests) {
+    throw new UnsupportedOperationException("breaking a call needs Docker");
+  }
+
+  /**
    * Says how a recovery may differ on Docker.
    *
    * @param isLong whether its faults lasted long enough for work to pile up

@@ -75,6 +75,9 @@ public record ExplorationSpace(
   /** The nemesis of a recovery table on Docker that has only its main faults. */
   public static final String MAIN = "main";
 
+  /** The nemesis of a search on Docker without that option: the main faults, and broken calls. */
+  public static final String DEFAULT = "default";
+
   /** Faults that find most defects of whole programs, although {@code all} leaves them out. */
   private static final List<String> OF_PROGRAMS = List.of("restarts", "power", "disk:slow");
 
@@ -101,6 +104,11 @@ public record ExplorationSpace(
     this(target, workload, known, nemesis, faults, OptionalInt.empty(), Map.of(), true);
   }
 
+  /** Returns whether a search on Docker also breaks the calls between services. */
+  public boolean breaksCalls() {
+    return List.of(ALL, DEFAULT).contains(nemesis);
+  }
+
   /**
    * Returns the space with the given faults.
    *
@@ -114,7 +122,9 @@ public record ExplorationSpace(
       List<String> columns =
           Stream.of(ServiceFault.values()).map(ServiceFault::fault).distinct().toList();
       List<String> named =
-          List.of(ALL, MAIN).contains(nemesis) ? columns : List.of(nemesis.split(" *, *", -1));
+          List.of(ALL, MAIN, DEFAULT).contains(nemesis)
+              ? columns
+              : List.of(nemesis.split(" *, *", -1));
       for (String fault : named) {
         if (!columns.contains(fault)) {
           throw new IllegalArgumentException(

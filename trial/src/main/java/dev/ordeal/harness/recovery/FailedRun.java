@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Turns what a failed run has shown into its {@link Diagnosis}.
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param steps those since the stack was last sound
  * @param faultNanos when the first of their faults began
  * @param logs by service
+ * @param call the call that those steps have broken
  */
 public record FailedRun(
     Target target,
@@ -29,6 +31,7 @@ public record FailedRun(
     long faultNanos,
     Map<String, List<Containers.LogEntry>> logs,
     List<DiscardedFiles> discarded,
+    Optional<BrokenCall> call,
     RecoveryResult result) {
   private static final int MOST_LINES_OF_ITEM = 50;
 
@@ -40,7 +43,8 @@ public record FailedRun(
     return new Diagnosis(
         what + " after " + ServiceFault.describe(target, steps),
         result.cause() + " " + faulted(),
-        lines,
+        Stream.concat(call.stream().flatMap(each -> each.lines().stream()), lines.stream())
+            .toList(),
         symptom);
   }
 
@@ -140,6 +144,15 @@ public record FailedRun(
             lines,
             discarded.isEmpty() ? Symptom.LOST_WORK : Symptom.DATA_ON_NO_VOLUME)
         : diagnosis("work is done twice", lines, Symptom.DOUBLED_WORK);
+  }
+
+  /** Adds the new errors in a caller's log to a failure that is known from its requests. */
+  public Diagnosis ofMissedEffect(long nowNanos) {
+    Diagnosis seen = result.details().diagnoses().get(0);
+    String caller = call.orElseThrow().step().call().caller();
+    List<Line> lines = new ArrayList<>(seen.lines());
+    lines.addAll(NewErrors.lines(Map.of(caller, logs.get(caller)), faultNanos, nowNanos));
+    return new Diagnosis(seen.title(), seen.group(), lines, seen.symptom());
   }
 
   public Diagnosis ofStops(GracefulStops stops) {

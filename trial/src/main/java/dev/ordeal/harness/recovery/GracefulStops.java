@@ -63,6 +63,10 @@ public final class GracefulStops {
     return String.join(", ", parts);
   }
 
+  boolean hasDropped() {
+    return !errors.isEmpty();
+  }
+
   List<String> harms() {
     List<String> all = new ArrayList<>();
     if (!errors.isEmpty()) {

@@ -4,6 +4,8 @@ import java.time.Duration;
 
 /** How long a check waits for a stack, and whether it then looks for the stuck service. */
 public enum Patience {
+  /** Until a suspicion, and one run that passes is enough. It proves no failure. */
+  FIRST_LOOK(0),
   /** Only as long as after a restart. It can find the stuck service, but proves no failure. */
   BRIEF(0),
   /** Until the recovery limit. It restarts nothing, and leaves a failure unclear. */
@@ -19,6 +21,8 @@ public enum Patience {
 
   /** Returns how long the tests may fail after a fault. */
   public Duration of(Duration limit, Baseline baseline) {
-    return limit.multipliedBy(limits).plusNanos(baseline.longestWait());
+    return limit
+        .multipliedBy(limits)
+        .plusNanos(this == FIRST_LOOK ? baseline.suspicionNanos() : baseline.longestWait());
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery;
 
+import dev.ordeal.harness.recovery.calls.CallMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,9 @@ public interface RecoveryListener {
    * @param evidence a sentence, and then what the logs add to it
    */
   default void suspected(List<String> evidence) {}
+
+  /** Hears the calls of the stack, at each step that needs them. */
+  default void learned(CallMap calls) {}
 
   /** Hears that a restart of this service alone has repaired the stack. */
   default void foundStuck(String service) {}

@@ -48,6 +48,8 @@ public record RecoveryResult(
    * @param jobs the services that ended with exit code 0 before any fault
    * @param caveats how the result may differ on Docker
    * @param marks the words that follow the time in its cell, such as {@code late}
+   * @param warnings what the stack has done wrong, although it has recovered
+   * @param brokenCalls how often a call was broken
    */
   public record Details(
       String stops,
@@ -55,11 +57,14 @@ public record RecoveryResult(
       String output,
       List<String> jobs,
       List<String> caveats,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> marks) {
-    static final Details NONE = new Details("", List.of(), "", List.of(), List.of(), List.of());
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> marks,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<Diagnosis> warnings,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) int brokenCalls) {
+    static final Details NONE =
+        new Details("", List.of(), "", List.of(), List.of(), List.of(), List.of(), 0);
 
     Details marked(List<String> words, List<String> doubts) {
-      return new Details(stops, diagnoses, output, jobs, doubts, words);
+      return new Details(stops, diagnoses, output, jobs, doubts, words, warnings, brokenCalls);
     }
 
     /** Returns the few words that its cell has beside the result. */
@@ -83,6 +88,8 @@ public record RecoveryResult(
     DOUBLED,
     /** A graceful stop dropped a request or had to kill, which the user has forbidden. */
     DOWNTIME,
+    /** It has recovered with a warning, which the setting {@code strict} forbids. */
+    WARNED,
     /** The tests keep failing, perhaps only because of what their own interrupted run has left. */
     UNCLEAR,
     /** The tests do not pass reliably even without a fault. */
@@ -91,7 +98,7 @@ public record RecoveryResult(
     CANNOT_FAIL;
 
     public boolean isFailure() {
-      return this == BROKEN || this == LOST || this == DOUBLED || this == DOWNTIME;
+      return List.of(BROKEN, LOST, DOUBLED, DOWNTIME, WARNED).contains(this);
     }
 
     public boolean isPass() {
@@ -134,6 +141,34 @@ public record RecoveryResult(
         };
     return new RecoveryResult(
         verdict, millis, sentence, kind, passedInFault, runs, settledMillis, wrong, all, details);
+  }
+
+  /** Returns it as a failure that has its diagnosis already. */
+  RecoveryResult failing(
+      Outcome verdict, String sentence, String kind, Diagnosis diagnosis, String output) {
+    Details seen =
+        new Details(
+            details.stops,
+            List.of(diagnosis),
+            output,
+            details.jobs,
+            details.caveats,
+            List.of(),
+            List.of(),
+            details.brokenCalls);
+    return new RecoveryResult(
+        verdict, millis, sentence, kind, passedInFault, runs, settledMillis, 0, items, seen);
+  }
+
+  /** Returns it as the setting {@code strict} has it: its first warning is a failure. */
+  public RecoveryResult strictly() {
+    return details.warnings.stream()
+        .findFirst()
+        .map(
+            first ->
+                failing(
+                    Outcome.WARNED, "Warning: " + first.title() + ".", first.group(), first, ""))
+        .orElse(this);
   }
 
   public RecoveryResult with(Details seen) {

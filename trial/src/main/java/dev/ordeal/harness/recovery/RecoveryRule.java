@@ -53,6 +53,7 @@ public final class RecoveryRule implements Rule {
   private final Faults faults;
   private final Duration limit;
   private final boolean keepsNoData;
+  private final boolean needsOnePass;
   private final List<String> suspects;
   private final Supplier<Optional<String>> known;
   private final List<String> restarted = new ArrayList<>();
@@ -82,6 +83,7 @@ public final class RecoveryRule implements Rule {
     this.limit = limit;
     this.known = known;
     this.keepsNoData = keepsNoData;
+    needsOnePass = patience == Patience.FIRST_LOOK;
     this.suspects = new ArrayList<>(patience == Patience.LIMIT ? List.of() : suspects);
     first = new Watch(baseline, patience.of(limit, baseline).toNanos(), false);
     watch = first;
@@ -90,7 +92,7 @@ public final class RecoveryRule implements Rule {
   @Override
   public Next after(Observation run) {
     watch.add(run);
-    if (watch.hasRecovered()) {
+    if (needsOnePass ? run.isGood() : watch.hasRecovered()) {
       return switch (phase) {
         case WAITING -> recovered();
         case RESTARTING_IN_TURN ->
@@ -147,10 +149,25 @@ public final class RecoveryRule implements Rule {
     return restarted.get(restarted.size() - 1);
   }
 
+  private long recoveryNanos() {
+    return Math.max(
+        0, first.recoveredAtNanos() - first.firstOfStreak().waitedNanos() - faults.endedNanos());
+  }
+
+  /** Says so if a stack that has recovered did that after the limit. */
+  Optional<String> lateness() {
+    return Optional.of(recoveryNanos())
+        .filter(nanos -> nanos > limit.toNanos())
+        .map(
+            nanos ->
+                "they passed again after %s s, and the recovery-limit is %s"
+                    .formatted(nanos / Watch.SECOND + 1, Durations.text(limit)));
+  }
+
   private Next recovered() {
     long waited = first.firstOfStreak().waitedNanos();
-    long nanos = Math.max(0, first.recoveredAtNanos() - waited - faults.endedNanos());
-    boolean isLate = nanos > limit.toNanos();
+    long nanos = recoveryNanos();
+    boolean isLate = lateness().isPresent();
     boolean hasRelapsed = first.relapses() > 0;
     String words =
         "The tests passed again within %s s%s.%s%s%s"
@@ -217,7 +234,7 @@ public final class RecoveryRule implements Rule {
                     : "; restarting " + String.join(", ", restarted) + " did not help");
   }
 
-  boolean wasRepaired() {
+  public boolean wasRepaired() {
     return stuck.isPresent() || phase.compareTo(Phase.WAITING_AGAIN) >= 0;
   }
 
@@ -305,12 +322,19 @@ public final class RecoveryRule implements Rule {
         .formatted(what, seconds, last.problem(), last.exits().isEmpty() ? crashes() : "");
   }
 
-  private String crashes() {
-    Map<String, String> firstOfEach = new TreeMap<>();
+  /** Returns the first crash of each service. */
+  List<Observation.Exit> firstCrashes() {
+    Map<String, Observation.Exit> firstOfEach = new TreeMap<>();
     Stream.concat(
             faults.crashes().stream(), first.runs().stream().flatMap(run -> run.exits().stream()))
-        .forEach(exit -> firstOfEach.putIfAbsent(exit.service(), " " + exit.words() + "."));
-    return String.join("", firstOfEach.values());
+        .forEach(exit -> firstOfEach.putIfAbsent(exit.service(), exit));
+    return List.copyOf(firstOfEach.values());
+  }
+
+  private String crashes() {
+    return firstCrashes().stream()
+        .map(exit -> " " + exit.words() + ".")
+        .collect(Collectors.joining());
   }
 
   private Next failed(Outcome outcome, String words, String cause) {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.recovery;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.Call;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
@@ -177,6 +178,12 @@ public enum ServiceFault {
 
   /** Says what these steps do, in words that can follow "after". */
   static String describe(Target target, List<WalkStep> steps) {
+    List<Call> calls = brokenBy(steps).distinct().toList();
+    if (calls.size() == 1 && essentials(steps).isEmpty()) {
+      Call call = calls.get(0);
+      return "a call from %s to %s fails (%s)"
+          .formatted(call.caller(), call.dependency(), call.words());
+    }
     List<Service> all = ServicesTarget.servicesOf(target);
     for (Service service : all) {
       for (ServiceFault column : values()) {
@@ -188,6 +195,15 @@ public enum ServiceFault {
     }
     List<String> hit = hitBy(target, steps);
     return hit.isEmpty() ? "its faults" : "faults of " + String.join(" and ", hit);
+  }
+
+  private static Stream<Call> brokenBy(List<WalkStep> steps) {
+    return steps.stream()
+        .flatMap(
+            step ->
+                step instanceof WalkStep.BreakCall broken
+                    ? Stream.of(broken.call())
+                    : Stream.empty());
   }
 
   /** Returns whether these are just the steps of one cell, as its first trial takes them. */
@@ -229,7 +245,10 @@ public enum ServiceFault {
                         : step.nodes().stream())
             .toList();
     return ServicesTarget.servicesOf(target).stream()
-        .filter(each -> !Collections.disjoint(each.nodes(), nodes))
+        .filter(
+            each ->
+                !Collections.disjoint(each.nodes(), nodes)
+                    || brokenBy(steps).anyMatch(call -> call.dependency().equals(each.name())))
         .map(Service::name)
         .toList();
   }

@@ -214,6 +214,12 @@ final class PlanRefusals {
       return Optional.of("a walk needs a client at each node: use --clients " + needed);
     }
 
+    if (plan.environment() instanceof SimEnvironment
+        && walk instanceof Walk.Listed listed
+        && listed.steps().stream().anyMatch(WalkStep.OfCalls.class::isInstance)) {
+      return Optional.of("calls are broken only on Docker: add --on docker");
+    }
+
     boolean hasEvents =
         plan.environment() instanceof SimEnvironment
             && SimEnvironment.runsJavaPrograms(plan.target());

@@ -10,6 +10,7 @@ import dev.ordeal.harness.runner.LostWrites;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.History;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.secret.Secrets;
 import java.util.List;
 import java.util.Locale;
@@ -109,6 +110,11 @@ public record Failure(String kind, String words, String cause) {
     return gaveUp.kind() == TrialException.Kind.NEVER_READY
         ? Optional.of(new Failure("never-ready", gaveUp.getMessage()))
         : Optional.empty();
+  }
+
+  /** Returns what a warning of a stack is under the setting {@code strict}. */
+  public static Failure ofWarning(Diagnosis warning) {
+    return new Failure(HISTORY, "Warning: " + warning.title() + ".", warning.group());
   }
 
   /** Returns whether failures of this kind are found by the checker, not by an invariant. */

@@ -78,6 +78,9 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
     if (step instanceof WalkStep.Recreate) {
       return Optional.of(new Need(Kind.FAULT, "a new container"));
     }
+    if (step instanceof WalkStep.BreakCall) {
+      return Optional.of(new Need(Kind.FAULT, "a broken call"));
+    }
     if (step instanceof WalkStep.FailDns) {
       return Optional.of(new Need(Kind.FAULT, "failing look-ups"));
     }

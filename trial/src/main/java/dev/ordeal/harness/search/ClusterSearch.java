@@ -22,9 +22,11 @@ import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.installed.SharedFiles;
+import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.report.RunDirectory;
@@ -77,6 +79,7 @@ public final class ClusterSearch {
   private final TrialSimulator simulator;
   private final SearchProgress progress;
   private final RunDirectory directory;
+  private final WarningList warnings;
   private final Deadline end;
   private final SearchTimes times;
   private final List<String> triedEarlier;
@@ -115,6 +118,7 @@ public final class ClusterSearch {
     triedEarlier =
         plan.corpus().isEmpty() ? List.of() : new SeedFile(plan.corpus().get().path(), "").tried();
     directory = plan.createDirectory();
+    warnings = new WarningList(plan, directory, progress);
     SharedFiles.willStoreIn(plan.store());
     end = Deadline.after(hasBudget() ? plan.bounds().time() : Durations.LONGEST, interrupted);
   }
@@ -231,7 +235,8 @@ public final class ClusterSearch {
         RecoveryStrategy.trials(space)
             .map(
                 cells ->
-                    new SimulatedTable(cells, directory, RecoveryStrategy.hasOnlyTable(space)));
+                    new SimulatedTable(
+                        cells, directory, RecoveryStrategy.hasOnlyTable(space), this::warn));
     RecoveryStrategy.trials(space).stream()
         .flatMap(table -> table.leftOut().stream())
         .filter(words -> !notes.contains(words))
@@ -488,6 +493,13 @@ public final class ClusterSearch {
         : "%d trials in %s, before %d".formatted(all.size(), file.path(), earlier.size());
   }
 
+  private void warn(Scenario scenario, RecoveryResult result) {
+    warnings.add(
+        scenario,
+        result,
+        warning -> list.known().stream().anyMatch(each -> each.failure().isLike(warning)));
+  }
+
   private void changed() {
     try {
       save(false, List.of());
@@ -517,7 +529,9 @@ public final class ClusterSearch {
                 recovery
                     .flatMap(SimulatedTable::failedStart)
                     .or(failedStart::reasonOfCell)
-                    .orElse("")),
+                    .orElse(""),
+                List.of(),
+                warnings.entries()),
             directory);
     page.write();
     progress.saved(page);

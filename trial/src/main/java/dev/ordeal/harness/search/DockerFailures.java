@@ -108,6 +108,27 @@ final class DockerFailures {
             recheck(listed.orElse(own))));
   }
 
+  /** Returns whether a known scenario covers a warning, and lists that one if so. */
+  boolean accepts(Failure warning) {
+    Optional<Path> listed =
+        known.keySet().stream()
+            .filter(file -> plan.accepts(file) && known.get(file).failure().isLike(warning))
+            .findFirst();
+    listed
+        .filter(seen::add)
+        .ifPresent(
+            file ->
+                list.put(
+                    new ListedFailure(
+                        State.KNOWN,
+                        Optional.of(new Signature(warning, known.get(file).needs())),
+                        warning.words(),
+                        file,
+                        Optional.empty(),
+                        recheck(file))));
+    return listed.isPresent();
+  }
+
   int failingBuild() {
     return list.failing(each -> each.state().failsBuild()).size();
   }

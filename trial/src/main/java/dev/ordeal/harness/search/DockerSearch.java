@@ -19,8 +19,11 @@ import dev.ordeal.harness.recovery.table.Report;
 import dev.ordeal.harness.recovery.table.TablePlanner;
 import dev.ordeal.harness.recovery.table.TableRun;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.CallRow;
+import dev.ordeal.report.search.CallTable;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.report.search.Tried;
@@ -31,6 +34,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +56,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   private final Deadline end;
   private final RunDirectory directory;
   private final DockerFailures failures;
+  private final WarningList warnings;
   private final long startNanos = System.nanoTime();
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<Settled> settled = new ArrayList<>();
@@ -86,6 +91,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
     begin();
     failures = new DockerFailures(plan);
     directory = plan.createDirectory();
+    warnings = new WarningList(plan, directory, progress);
   }
 
   private boolean isAlone() {
@@ -107,6 +113,8 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
             trials,
             cells,
             plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT),
+            DockerCells.calls(
+                plan.space(), target, plan.shard(), plan.step(), plan.bounds().seeds()),
             this);
     place =
         new DockerPlace(
@@ -215,15 +223,10 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   @Override
   public void settled(Cell cell, RecoveryResult result, Report trial) {
     if (result.outcome().isFailure()) {
-      try {
-        failures.add(
-            place.scenario(trial.job().steps()),
-            trial.run().orElseThrow(),
-            result.details().diagnoses());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    } else if (!result.outcome().isPass()) {
+      failed(trial);
+    } else if (result.outcome().isPass()) {
+      passed(trial.job().steps(), result);
+    } else {
       notes.add(
           "This repeats the unclear trial of %s: %s%s"
               .formatted(
@@ -233,6 +236,23 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
     }
     settled.add(new Settled(cell, result, trial.tookEffect()));
     count(settled.get(settled.size() - 1)).ifPresent(progress::filled);
+  }
+
+  @Override
+  public void passed(List<WalkStep> steps, RecoveryResult result) {
+    warnings.add(place.scenario(steps), result, failures::accepts);
+  }
+
+  @Override
+  public void failed(Report trial) {
+    try {
+      failures.add(
+          place.scenario(trial.job().steps()),
+          trial.run().orElseThrow(),
+          trial.result().details().diagnoses());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override
@@ -262,6 +282,11 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   }
 
   @Override
+  public boolean hasTimeLimit() {
+    return plan.ending() != SearchPlan.Ending.MAIN_FAULTS;
+  }
+
+  @Override
   public boolean hasEnough() {
     return failures.failingBuild() >= plan.bounds().stopAfter() || end.interrupted().getAsBoolean();
   }
@@ -278,6 +303,11 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   private SearchPage save(boolean hasEnded, List<String> errors) throws IOException {
     SortedMap<String, Long> faults = new TreeMap<>();
     settled.forEach(each -> faults.merge(each.cell().fault().fault(), 1L, Long::sum));
+    List<CallRow> calls = planner.calls().rows();
+    CallTable ofCalls = new CallTable(calls);
+    if (ofCalls.broken() > 0) {
+      faults.put("broken call", ofCalls.broken());
+    }
     SearchPage page =
         new SearchPage(
             new SearchRecord(
@@ -288,20 +318,24 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
                 (System.nanoTime() - startNanos) / 1_000_000,
                 failures.entries(directory),
                 new Tried(
-                    settled.size(),
-                    failed(),
+                    settled.size() + ofCalls.broken(),
+                    failed() + ofCalls.failed(),
                     faults,
                     new TreeSet<>(),
                     new TreeSet<>(),
                     List.of(),
                     List.of()),
                 errors,
-                Stream.concat(notes.stream(), planner.notes().stream()).toList(),
+                Stream.of(notes, planner.notes(), planner.calls().notes())
+                    .flatMap(Collection::stream)
+                    .toList(),
                 RecoveryCell.merged(tally.table().cells(), planner.suspicions()),
                 plan.subject() + " on Docker",
                 List.of(),
                 List.of(),
-                tally.failedStart().orElse("")),
+                tally.failedStart().orElse(""),
+                calls,
+                warnings.entries()),
             directory);
     page.write();
     progress.saved(page);

@@ -9,6 +9,7 @@ import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.table.RecoveryTally;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.TestSuite;
@@ -26,16 +27,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /** Turns the simulated trials of a search into its recovery table. Thread-safe. */
 final class SimulatedTable {
+  private final RecoveryTrials trials;
+  private final BiConsumer<Scenario, RecoveryResult> passes;
   private final RecoveryTally tally;
   private final RunDirectory directory;
   private final Map<RecoveryCell, String> notes = new LinkedHashMap<>();
   private final Set<String> jobs = new TreeSet<>();
   private final boolean hasTests;
 
-  SimulatedTable(RecoveryTrials trials, RunDirectory directory, boolean hasTests) {
+  /**
+   * Creates an empty table.
+   *
+   * @param passes hears each recovery from one fault, which may have warnings
+   */
+  SimulatedTable(
+      RecoveryTrials trials,
+      RunDirectory directory,
+      boolean hasTests,
+      BiConsumer<Scenario, RecoveryResult> passes) {
+    this.trials = trials;
+    this.passes = passes;
     this.hasTests = hasTests;
     this.tally = new RecoveryTally(trials);
     this.directory = directory;
@@ -71,6 +86,9 @@ final class SimulatedTable {
     if (result.get().outcome().isUnfit() && !outcome.hasSteps()) {
       tally.addFailedStart(result.get().words());
       return Optional.empty();
+    }
+    if (!result.get().details().warnings().isEmpty() && trials.round(number).hasOneFault()) {
+      passes.accept(outcome.scenario(), result.get());
     }
     Optional<RecoveryCell> changed =
         tally.add(number, result.get(), FaultEffects.anyIn(run.history()));

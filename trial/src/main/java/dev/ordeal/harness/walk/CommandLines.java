@@ -5,6 +5,7 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.TestCommand.Kind;
+import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -101,6 +102,15 @@ public final class CommandLines {
             .containsAll(step.nodes())) {
       return Optional.of(
           "only a service of a Compose file can move, and not one with 'ipv4_address'");
+    }
+    if (step instanceof WalkStep.BreakCall broken) {
+      List<String> names =
+          ServicesTarget.servicesOf(target).stream().map(ServicesTarget.Service::name).toList();
+      for (String each : List.of(broken.call().caller(), broken.call().dependency())) {
+        if (!names.contains(each)) {
+          return Optional.of(Nearest.unknown("service", each, names));
+        }
+      }
     }
     boolean hasServices = !ServicesTarget.servicesOf(target).isEmpty();
     if (step instanceof WalkStep.Recreate && !hasServices) {

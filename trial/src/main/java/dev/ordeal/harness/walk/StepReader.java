@@ -147,6 +147,8 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
       }
       case CommandLines.AWAIT, CommandLines.WATCH, CommandLines.FAIL ->
           CommandLines.readCheck(text.action);
+      case CallLines.LEARN, CallLines.DROP_CALL, CallLines.DROP_REPLY, CallLines.HOLD_REPLY ->
+          CallLines.read(text.action);
       case CommandLines.RUN, CommandLines.START -> CommandLines.read(text.action);
       case "load" -> {
         String count = words.isEmpty() ? "" : words.remove(words.size() - 1);

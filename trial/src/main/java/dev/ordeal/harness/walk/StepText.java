@@ -20,6 +20,10 @@ public final class StepText {
           CommandLines.AWAIT,
           CommandLines.WATCH,
           CommandLines.FAIL,
+          CallLines.LEARN,
+          CallLines.DROP_CALL,
+          CallLines.DROP_REPLY,
+          CallLines.HOLD_REPLY,
           "kill",
           "power",
           "vanish",
@@ -99,6 +103,9 @@ public final class StepText {
     }
     if (step instanceof WalkStep.Run run) {
       return CommandLines.of(run);
+    }
+    if (step instanceof WalkStep.OfCalls) {
+      return step instanceof WalkStep.BreakCall broken ? CallLines.of(broken) : CallLines.LEARN;
     }
     if (step instanceof WalkStep.OfSuite run) {
       return CommandLines.of(run);

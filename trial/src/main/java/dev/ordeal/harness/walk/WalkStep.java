@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.report.search.CallFault;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -210,6 +211,22 @@ public sealed interface WalkStep {
 
   /** Stops the stack, expects the tests to fail, and ends the trial. */
   record FailSuite() implements OfSuite {}
+
+  /** A step that needs the calls between the services of a stack, and so Docker. */
+  sealed interface OfCalls extends OfSuite {}
+
+  /** Runs the tests a few times to see which calls they cause, unless that is known. */
+  record LearnCalls() implements OfCalls {}
+
+  /**
+   * Runs the tests, and breaks one of their calls in each run.
+   *
+   * @param resends how often the call's request is then sent again, into the same fault
+   */
+  record BreakCall(CallFault way, Call call, int runs, int resends) implements OfCalls {
+    /** The name of its fault in a history. */
+    public static final String FAMILY = "broken-call";
+  }
 
   /** Restarts containers gracefully, each with a new address. */
   record Move(List<String> nodes) implements WalkStep {

@@ -74,7 +74,7 @@ public final class CommandChecker implements Checker {
       case RECOVERED, RECOVERED_AFTER_CRASH ->
           new Verdict.Valid(result.words(), findings, List.of());
       case UNCLEAR, UNUSABLE_TESTS, CANNOT_FAIL -> new Verdict.Unknown(result.words());
-      case BROKEN, LOST, DOUBLED, DOWNTIME ->
+      case BROKEN, LOST, DOUBLED, DOWNTIME, WARNED ->
           new Verdict.Invalid(
               result.words(),
               findings,

@@ -46,8 +46,11 @@ public record CommandWorkload(Settings settings) implements Unlisted {
           false,
           "Whether a graceful stop must finish the requests under way, within its grace period");
 
+  public static final Setting<Boolean> STRICT =
+      new Setting<>("strict", ValueType.flag(), false, "Whether a warning of a stack is a failure");
+
   public CommandWorkload() {
-    this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT, DOUBLES, NO_DOWNTIME));
+    this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT, DOUBLES, NO_DOWNTIME, STRICT));
   }
 
   @Override

@@ -112,6 +112,7 @@ final class ItemClients {
     long from = now();
     awaitItems(
         from,
+        settings.get(CommandWorkload.RECOVERY_LIMIT),
         () -> {
           itemNanos = Math.max(0, lastMissedNanos - from);
           usualMentions = ledger.mentions();
@@ -185,14 +186,35 @@ final class ItemClients {
         });
   }
 
-  /** Stops the clients, and adds the fate of their items to a result that has passed. */
-  void judge(RecoveryResult passed, Consumer<RecoveryResult> then) {
-    afterWrites =
-        Optional.of(
-            () -> {
-              long from = now();
-              awaitItems(from, () -> then.accept(judged(passed, now() - from)));
-            });
+  /** Stops the clients. */
+  void stop(Runnable then) {
+    afterWrites = Optional.of(then);
+    if (writing == 0) {
+      then.run();
+    }
+  }
+
+  /** Forgets the items so far, while no client writes. */
+  void forget() {
+    ledger = new ItemLedger();
+  }
+
+  /** Hands in one item, and gives it a few times as long as the first one took. */
+  void writeOne(Runnable then) {
+    write(newId(), error -> awaitItems(now(), Duration.ofNanos(BURST + 3 * itemNanos), then));
+  }
+
+  /**
+   * Stops the clients, and adds the fate of their items to a result that has passed.
+   *
+   * @param limit how long an item may take
+   */
+  void judge(RecoveryResult passed, Duration limit, Consumer<RecoveryResult> then) {
+    stop(
+        () -> {
+          long from = now();
+          awaitItems(from, limit, () -> then.accept(judged(passed, now() - from)));
+        });
   }
 
   private RecoveryResult judged(RecoveryResult passed, long waitedNanos) {
@@ -218,13 +240,13 @@ final class ItemClients {
   }
 
   /** A slow worker has lost nothing, so the limit counts from the last item that has turned up. */
-  private void awaitItems(long progressNanos, Runnable then) {
+  private void awaitItems(long progressNanos, Duration limit, Runnable then) {
     List<Integer> missing = ledger.missing();
     look(
         missing,
         () -> {
           long since = ledger.missing().size() < missing.size() ? now() : progressNanos;
-          long left = since + settings.get(CommandWorkload.RECOVERY_LIMIT).toNanos() - now();
+          long left = since + limit.toNanos() - now();
           if (ledger.missing().isEmpty() || left <= 0) {
             then.run();
           } else {
@@ -233,7 +255,7 @@ final class ItemClients {
                 Math.min(
                     left,
                     Math.max(usualMentions == 0 ? QUICK_PAUSE : 2 * SECOND, (now() - since) / 2)),
-                () -> awaitItems(since, then));
+                () -> awaitItems(since, limit, then));
           }
         });
   }

@@ -1,8 +1,10 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.BrokenCall;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.recovery.Observation;
@@ -46,6 +48,7 @@ final class RecoveryCheck implements OwnTests {
   private ServiceExits exits;
   private RecoveryEvidence evidence;
   private Optional<ItemClients> items;
+  private Optional<CallSteps> calls = Optional.empty();
   private Optional<Baseline> baseline = Optional.empty();
   private RecoveryListener listener;
   private long lastRunNanos;
@@ -57,6 +60,9 @@ final class RecoveryCheck implements OwnTests {
   private boolean isSuspected;
   private boolean isOver;
 
+  /** Whether the tests passed at the end of the last recovery, if only after a restart. */
+  private boolean mayGoOn;
+
   /** Since when the stack is known to work, and the steps that were taken until then. */
   private long soundNanos;
 
@@ -67,6 +73,9 @@ final class RecoveryCheck implements OwnTests {
 
   /** The result of the last step that checked the stack. */
   private Optional<RecoveryResult> checked = Optional.empty();
+
+  /** What a first look has seen. The trial goes on after it, but can no longer pass. */
+  private Optional<RecoveryResult> suspicion = Optional.empty();
 
   RecoveryCheck(TestSuite suite, Settings settings) {
     this.suite = suite;
@@ -84,7 +93,7 @@ final class RecoveryCheck implements OwnTests {
     history = new CommandHistory(trial.recorder());
     listener = walk.orElse(null) instanceof RecoveryListener own ? own : RecoveryListener.NONE;
     exits = new ServiceExits((Containers) trial.deployment());
-    evidence = new RecoveryEvidence(trial, settings.get(CommandWorkload.NO_DOWNTIME));
+    evidence = new RecoveryEvidence(trial, settings);
     items =
         suite
             .items()
@@ -172,6 +181,13 @@ final class RecoveryCheck implements OwnTests {
       }
     } else if (step instanceof WalkStep.WatchSuite watch) {
       watch(watch, result -> goOn(result, Patience.FULL, then));
+    } else if (step instanceof WalkStep.LearnCalls) {
+      items.ifPresentOrElse(each -> each.stop(() -> learnCalls(then)), () -> learnCalls(then));
+    } else if (step instanceof WalkStep.BreakCall broken) {
+      CallSteps learned = calls.orElseThrow();
+      items.filter(any -> learned.unjudged().isEmpty()).ifPresent(ItemClients::forget);
+      learned.take(
+          broken, listener.patience() == Patience.FIRST_LOOK ? Duration.ZERO : limit(), then);
     } else if (step instanceof WalkStep.AwaitSuite) {
       Patience patience = listener.patience();
       awaitRecovery(patience, result -> goOn(result, patience, then));
@@ -180,6 +196,38 @@ final class RecoveryCheck implements OwnTests {
     } else {
       runWhileDown();
     }
+  }
+
+  private void learnCalls(Runnable then) {
+    if (calls.isEmpty()) {
+      CallTaps taps = ((Containers) trial.deployment()).taps(suite.ownService());
+      calls =
+          Optional.of(
+              new CallSteps(
+                  trial.scheduler(),
+                  new RunRecorder(trial.scheduler(), taps, tests, runLimit(), items)));
+    }
+    calls
+        .get()
+        .learn(
+            map -> {
+              listener.learned(map);
+              then.run();
+            },
+            why -> end(RecoveryResult.of(RecoveryResult.Outcome.UNCLEAR, why)));
+  }
+
+  @Override
+  public int brokenCalls() {
+    return calls.map(CallSteps::hits).orElse(0);
+  }
+
+  private Optional<CallBreaker> brokenCall() {
+    return calls.flatMap(CallSteps::unjudged);
+  }
+
+  private Duration limit() {
+    return settings.get(CommandWorkload.RECOVERY_LIMIT);
   }
 
   /** The faults of a node's links also hit the tests that reach it from the host. */
@@ -235,14 +283,26 @@ final class RecoveryCheck implements OwnTests {
     evidence.discarded(files);
   }
 
+  /** Clients that kept writing would mix their calls with those of the tests. */
   private void amidWrites(Runnable then) {
-    items.ifPresentOrElse(clients -> clients.start(then), then);
+    items.filter(any -> calls.isEmpty()).ifPresentOrElse(clients -> clients.start(then), then);
   }
 
   private void awaitRecovery(Patience patience, Consumer<RecoveryResult> then) {
     isSuspected = false;
     tests.whenIdle(
-        () -> follow(recovery(patience), Urgency.HIGH, result -> judgeItems(result, then)));
+        () -> {
+          RecoveryRule rule = recovery(patience);
+          follow(
+              rule,
+              patience == Patience.FIRST_LOOK ? Urgency.FOLLOWED : Urgency.HIGH,
+              result -> judgeCall(rule, result, judged -> judgeItems(judged, patience, then)));
+        });
+  }
+
+  private void judgeCall(RecoveryRule rule, RecoveryResult result, Consumer<RecoveryResult> then) {
+    mayGoOn = rule.wasRepaired() || result.outcome().isPass();
+    brokenCall().ifPresentOrElse(call -> call.judge(result, rule, then), () -> then.accept(result));
   }
 
   /** Items come first and alone, since the tests are not to blame for a backlog. */
@@ -265,14 +325,22 @@ final class RecoveryCheck implements OwnTests {
         .scheduler()
         .schedule(
             now() + Math.max(step.nanos(), baseline.orElseThrow().watchLength().toNanos()),
-            () -> items.get().judge(RecoveryResult.of(RecoveryResult.Outcome.RECOVERED, ""), next));
+            () ->
+                items
+                    .get()
+                    .judge(RecoveryResult.of(RecoveryResult.Outcome.RECOVERED, ""), limit(), next));
   }
 
-  private void judgeItems(RecoveryResult result, Consumer<RecoveryResult> then) {
-    if (items.isPresent() && result.outcome().isPass()) {
-      items.get().judge(result, then);
-    } else {
+  private void judgeItems(RecoveryResult result, Patience patience, Consumer<RecoveryResult> then) {
+    if (items.isEmpty() || !result.outcome().isPass()) {
       then.accept(result);
+    } else if (calls.isEmpty()) {
+      items.get().judge(result, limit(), then);
+    } else {
+      // The item of a broken call may have been refused, which says nothing of later ones.
+      Duration wait =
+          patience == Patience.FIRST_LOOK ? patience.of(limit(), baseline.orElseThrow()) : limit();
+      items.get().writeOne(() -> items.get().judge(result, wait, then));
     }
   }
 
@@ -302,11 +370,21 @@ final class RecoveryCheck implements OwnTests {
                   + result.words()));
       return;
     }
-    if (!result.outcome().isPass()) {
+    if (patience == Patience.FIRST_LOOK && result.outcome().isFailure()) {
+      suspicion =
+          Optional.of(
+              RecoveryResult.of(
+                  RecoveryResult.Outcome.UNCLEAR,
+                  "This copy only looked for suspects, which others confirm. " + result.words()));
+      if (!mayGoOn) {
+        record(suspicion.get());
+        return;
+      }
+    } else if (!result.outcome().isPass()) {
       record(result);
       return;
     }
-    checked = Optional.of(result);
+    checked = suspicion.or(() -> Optional.of(result));
     soundNanos = now();
     soundSteps = driver.taken().size();
     runsInFaults.clear();
@@ -380,21 +458,27 @@ final class RecoveryCheck implements OwnTests {
     return trial.nemesis().changedAtNanos() >= soundNanos;
   }
 
-  private Rule recovery(Patience patience) {
+  private RecoveryRule recovery(Patience patience) {
+    Optional<BrokenCall> call = brokenCall().map(CallBreaker::seen);
+    brokenCall().flatMap(CallBreaker::brokenRun).ifPresent(runsInFaults::add);
+    // A first look restarts the caller first, and believes that if it helps.
+    Optional<String> caller =
+        call.filter(any -> patience == Patience.FIRST_LOOK)
+            .map(each -> each.step().call().caller());
     RecoveryRule.Faults faults =
         new RecoveryRule.Faults(
             soundNanos,
             Math.max(soundNanos, trial.nemesis().changedAtNanos()),
             List.copyOf(runsInFaults),
             exits.look(),
-            passedInFault);
+            passedInFault || call.filter(BrokenCall::testsPassed).isPresent());
     return new RecoveryRule(
         baseline.orElseThrow(),
         faults,
-        settings.get(CommandWorkload.RECOVERY_LIMIT),
+        limit(),
         patience,
         suspects(),
-        listener::knownStuck,
+        () -> caller.or(listener::knownStuck),
         suite.isOfHealth());
   }
 
@@ -427,6 +511,7 @@ final class RecoveryCheck implements OwnTests {
     tests.run(
         runLimit(),
         urgency,
+        () -> calls.ifPresent(CallSteps::checking),
         run -> {
           Optional<String> interference =
               ((Containers) trial.deployment()).interference(baseline.isEmpty());
@@ -437,6 +522,7 @@ final class RecoveryCheck implements OwnTests {
           lastRunNanos = run.endedNanos() - run.beganNanos();
           waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
           Observation seen = run.with(exits.look());
+          calls.ifPresent(each -> each.checked(seen));
           listener.observed(seen);
           Rule.Next next = rule.after(seen);
           evidence.observed(rule, seen, next);
@@ -485,7 +571,10 @@ final class RecoveryCheck implements OwnTests {
   }
 
   private RecoveryResult tell(RecoveryResult plain) {
-    RecoveryResult result = evidence.complete(plain, newSteps(), soundNanos, items);
+    RecoveryResult result =
+        evidence.complete(
+            plain, newSteps(), soundNanos, items, brokenCall().map(CallBreaker::seen));
+    calls.ifPresent(CallSteps::markJudged);
     listener.decided(result, trial.recorder().effectiveFaults() > soundFaults);
     soundFaults = trial.recorder().effectiveFaults();
     return result;

@@ -2,6 +2,7 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.recovery.BrokenCall;
 import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.recovery.FailedRun;
 import dev.ordeal.harness.recovery.GracefulStops;
@@ -9,8 +10,10 @@ import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryRule;
 import dev.ordeal.harness.recovery.Rule;
+import dev.ordeal.harness.recovery.Warnings;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.workload.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,17 +37,23 @@ final class RecoveryEvidence {
   private final RunningTrial trial;
   private final Containers containers;
   private final boolean forbidsDowntime;
+  private final boolean isStrict;
   private final GracefulStops stops;
   private final List<DiscardedFiles> discarded = new ArrayList<>();
   private final Set<String> jobs = new TreeSet<>();
   private Optional<NetworkWatch> network = Optional.empty();
   private Optional<RecoveryRule> rule = Optional.empty();
+
+  /** Whether the present check is one of that rule. */
+  private boolean isOfRecovery;
+
   private String failedOutput = "";
   private boolean areTestsTooQuick;
 
-  RecoveryEvidence(RunningTrial trial, boolean forbidsDowntime) {
+  RecoveryEvidence(RunningTrial trial, Settings settings) {
     this.trial = trial;
-    this.forbidsDowntime = forbidsDowntime;
+    forbidsDowntime = settings.get(CommandWorkload.NO_DOWNTIME);
+    isStrict = settings.get(CommandWorkload.STRICT);
     containers = (Containers) trial.deployment();
     stops =
         new GracefulStops(
@@ -82,6 +91,7 @@ final class RecoveryEvidence {
   }
 
   void observed(Rule judge, Observation run, Rule.Next next) {
+    isOfRecovery = judge instanceof RecoveryRule;
     if (!(judge instanceof RecoveryRule recovery)) {
       failedOutput = run.testError().isPresent() ? run.output() : failedOutput;
       run.exits().stream()
@@ -106,7 +116,11 @@ final class RecoveryEvidence {
    * @param steps those since the stack was last sound, at {@code soundNanos}
    */
   RecoveryResult complete(
-      RecoveryResult plain, List<WalkStep> steps, long soundNanos, Optional<ItemClients> items) {
+      RecoveryResult plain,
+      List<WalkStep> steps,
+      long soundNanos,
+      Optional<ItemClients> items,
+      Optional<BrokenCall> call) {
     RecoveryResult result = plain.outcome().isPass() ? stops.judge(plain, forbidsDowntime) : plain;
     List<String> caveats = new ArrayList<>(plain.details().caveats());
     if (result.outcome().isPass() && forbidsDowntime) {
@@ -130,18 +144,26 @@ final class RecoveryEvidence {
         new RecoveryResult.Details(
             stops.brief(),
             result.outcome().isFailure()
-                ? List.of(diagnosis(result, steps, soundNanos, items))
+                ? List.of(diagnosis(result, steps, soundNanos, items, call))
                 : List.of(),
-            result.outcome().isPass() ? "" : failedOutput,
+            result.outcome().isPass() ? "" : plain.details().output() + failedOutput,
             List.copyOf(jobs),
             caveats,
-            result.outcome().isPass() ? plain.details().marks() : List.of());
+            result.outcome().isPass() ? plain.details().marks() : List.of(),
+            result.outcome().isPass() && isOfRecovery ? warnings(steps, call) : List.of(),
+            call.map(BrokenCall::hits).orElse(0));
+    isOfRecovery = false;
     stops.clear();
     discarded.clear();
     if (rule.isPresent()) {
       network = Optional.empty(); // Its first look is out of date.
     }
-    return result.with(details);
+    return isStrict ? result.with(details).strictly() : result.with(details);
+  }
+
+  private List<Diagnosis> warnings(List<WalkStep> steps, Optional<BrokenCall> call) {
+    return new Warnings(trial.target(), steps, call, containers.caveatsOfFailure())
+        .of(rule.orElseThrow(), stops);
   }
 
   Map<String, List<Containers.LogEntry>> logs() {
@@ -151,7 +173,11 @@ final class RecoveryEvidence {
   }
 
   private Diagnosis diagnosis(
-      RecoveryResult result, List<WalkStep> steps, long soundNanos, Optional<ItemClients> items) {
+      RecoveryResult result,
+      List<WalkStep> steps,
+      long soundNanos,
+      Optional<ItemClients> items,
+      Optional<BrokenCall> call) {
     FailedRun run =
         new FailedRun(
             trial.target(),
@@ -159,7 +185,11 @@ final class RecoveryEvidence {
             trial.nemesis().firstChangeSince(soundNanos),
             logs(),
             discarded,
+            call,
             result);
+    if (!result.details().diagnoses().isEmpty()) {
+      return run.ofMissedEffect(trial.scheduler().now());
+    }
     return switch (result.outcome()) {
       case LOST, DOUBLED -> run.ofItems(items.orElseThrow().wrong());
       case DOWNTIME -> run.ofStops(stops);

@@ -15,6 +15,11 @@ public interface StepRunner {
     return 0;
   }
 
+  /** Returns how often the latest step that breaks a call has broken it. */
+  default int brokenCalls() {
+    return 0;
+  }
+
   /** Hears that a node is about to be stopped gracefully, which {@code stop} does. */
   default void stopping(String node, Runnable stop) {
     stop.run();

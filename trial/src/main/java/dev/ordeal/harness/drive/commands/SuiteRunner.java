@@ -45,15 +45,15 @@ final class SuiteRunner {
     run(limit, urgency, () -> {}, then);
   }
 
-  /** Does the same, and says when the run has begun. */
-  void run(Duration limit, Urgency urgency, Runnable begun, Consumer<Observation> then) {
+  /** Does the same, and says when the run is about to begin. */
+  void run(Duration limit, Urgency urgency, Runnable beginning, Consumer<Observation> then) {
     enqueue(
         () -> {
           long due = scheduler.now();
           Runnable run =
               () -> {
+                beginning.run();
                 runNow(due, limit, then);
-                begun.run();
               };
           if (usesHost()) {
             turns.awaitTurn(urgency, () -> scheduler.execute(run));

@@ -230,6 +230,19 @@ public class FaultInjector {
     all.run();
   }
 
+  /** Keeps a fault in force while some work lasts. */
+  void during(FaultInjection fault, Consumer<Runnable> work, Runnable then) {
+    Runnable end =
+        () -> {
+          Join ended = new Join(then);
+          end(place(fault), ended);
+          ended.run();
+        };
+    Join begun = new Join(() -> work.accept(end));
+    begin(place(fault), fault, begun);
+    begun.run();
+  }
+
   /** Runs an operator's action, and passes on its observed effect. */
   void act(OperatorAction action, Consumer<Evidence.Effect> then) {
     int number = ++numbers;

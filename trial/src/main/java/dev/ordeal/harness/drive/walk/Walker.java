@@ -253,6 +253,8 @@ public final class Walker implements Walk.Position {
       long until = trial.recorder().schedulerTime(later(pause.nanos()));
       ((SimulatedPrograms) trial.deployment()).pauseClients(until);
       trial.scheduler().schedule(until, then);
+    } else if (step instanceof WalkStep.BreakCall broken) {
+      breakCall(broken, commands.orElseThrow(), then);
     } else if (step instanceof WalkStep.Run || step instanceof WalkStep.OfSuite) {
       commands.orElseThrow().take(step, then);
     } else if (step instanceof WalkStep.Move) {
@@ -290,6 +292,21 @@ public final class Walker implements Walk.Position {
     } else {
       then.run();
     }
+  }
+
+  private void breakCall(WalkStep.BreakCall step, StepRunner tests, Runnable then) {
+    List<String> nodes =
+        ServicesTarget.servicesOf(trial.target()).stream()
+            .filter(each -> each.name().equals(step.call().dependency()))
+            .flatMap(each -> each.nodes().stream())
+            .toList();
+    tests.take(
+        new WalkStep.LearnCalls(),
+        () ->
+            faults.during(
+                new BrokenCallFault(step, nodes, tests::brokenCalls),
+                end -> tests.take(step, end),
+                then));
   }
 
   private void noteDiscarded(DiscardedFiles files) {

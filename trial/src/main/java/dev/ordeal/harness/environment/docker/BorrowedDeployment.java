@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -55,6 +56,8 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   /** The output of the earlier containers of each name. */
   private final Map<String, String> replacedLogs = new HashMap<>();
+
+  private volatile Optional<DockerCallTaps> taps = Optional.empty();
 
   private final RealTimeLoop loop = new RealTimeLoop();
 
@@ -154,6 +157,19 @@ final class BorrowedDeployment implements Deployment, Containers {
     commands
         .flatMap(CommandContainers::host)
         .ifPresent(host -> host.hinder(processes.get(node).container(), isCut, delayNanos));
+  }
+
+  @Override
+  public CallTaps taps(Optional<String> tests) {
+    if (taps.isEmpty()) {
+      taps =
+          Optional.of(
+              new DockerCallTaps(
+                  containers.stream()
+                      .filter(each -> !tests.equals(Optional.of(each.service())))
+                      .toList()));
+    }
+    return taps.get();
   }
 
   @Override
@@ -354,6 +370,7 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   @Override
   public void close() throws EnvironmentException {
+    taps.ifPresent(DockerCallTaps::close);
     exits.close();
     cluster.close();
     try {

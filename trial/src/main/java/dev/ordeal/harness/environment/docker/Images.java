@@ -83,7 +83,7 @@ final class Images {
 
   /** Returns the reference of the image for a node's network; builds it if it does not exist. */
   String ofNetwork() throws EnvironmentException {
-    return ownImage("network", "network.pl");
+    return ownImage("network", "network.pl", "calls.pl");
   }
 
   /** Returns the reference of the image for the nodes' disks; builds it if it does not exist. */

@@ -7,6 +7,9 @@ import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import dev.ordeal.report.search.RecoveryTable;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,9 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Chooses the cells of a recovery table on Docker, and their order. */
+/** Chooses what a search on Docker tries: the cells of its table in their order, and calls. */
 public final class DockerCells {
   private static final Set<ServiceFault> SIMULATED =
       EnumSet.of(ServiceFault.POWER, ServiceFault.FULL_DISK);
@@ -44,7 +48,8 @@ public final class DockerCells {
                 ServiceFault.needing(space.faults()).stream()
                     .filter(
                         column ->
-                            !space.nemesis().equals(ExplorationSpace.MAIN)
+                            !List.of(ExplorationSpace.MAIN, ExplorationSpace.DEFAULT)
+                                    .contains(space.nemesis())
                                 || RecoveryTable.MAIN_FAULTS.contains(column.words()))
                     .toList())
             .without(cell -> obstacle(cell, target));
@@ -112,5 +117,33 @@ public final class DockerCells {
             Comparator.comparing((Cell cell) -> cell.fault() != ServiceFault.OUTAGE)
                 .thenComparing(cell -> stack.needing(cell.service().name()).isEmpty()))
         .toList();
+  }
+
+  /**
+   * Returns what picks a shard's ways to break a call, if the search breaks calls. Each shard
+   * learns the calls by itself, so a fault's shard must not depend on the others.
+   */
+  public static Optional<UnaryOperator<List<BreakCall>>> calls(
+      ExplorationSpace space, ComposeTarget target, int shard, int shards, long most) {
+    List<String> faulted =
+        ServicesTarget.servicesOf(target).stream()
+            .filter(each -> ServicesTarget.getsFaults(target, each))
+            .map(ServicesTarget.Service::name)
+            .toList();
+    List<String> callers =
+        ServicesTarget.servicesOf(target).stream().map(ServicesTarget.Service::name).toList();
+    UnaryOperator<List<BreakCall>> share =
+        all ->
+            all.stream()
+                .filter(step -> faulted.contains(step.call().dependency()))
+                .filter(step -> callers.contains(step.call().caller()))
+                .filter(step -> Math.floorMod(hash(step), shards) == shard - 1)
+                .limit(most)
+                .toList();
+    return Optional.of(share).filter(any -> space.breaksCalls());
+  }
+
+  private static int hash(BreakCall step) {
+    return StepText.of(new BreakCall(step.way(), step.call(), 1, 0)).hashCode();
   }
 }

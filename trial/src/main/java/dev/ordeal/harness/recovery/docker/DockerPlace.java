@@ -13,6 +13,7 @@ import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.recovery.table.Job;
 import dev.ordeal.harness.recovery.table.Place;
 import dev.ordeal.harness.recovery.table.Report;
@@ -176,7 +177,7 @@ public record DockerPlace(
         }
         Optional<WalkStep> step = Optional.ofNullable(rest.poll());
         // A scenario that ends with a fault waits with full patience, and an await would not.
-        step.filter(any -> patience() == Patience.LIMIT).ifPresent(taken::add);
+        step.filter(any -> !rest.isEmpty() || patience() == Patience.LIMIT).ifPresent(taken::add);
         return step;
       };
     }
@@ -191,16 +192,25 @@ public record DockerPlace(
       tookEffect = false;
       job = work.next();
       job.ifPresent(next -> rest.addAll(next.steps()));
-      if (job.filter(Job.OfCell.class::isInstance).isPresent()) {
+      if (job.filter(Job.OfFault.class::isInstance).isPresent()) {
         rest.add(new WalkStep.AwaitSuite());
       }
     }
 
     @Override
     public Patience patience() {
-      return rest.isEmpty() && job.isPresent() && job.get() instanceof Job.OfCell trial
-          ? trial.kind().patience()
+      return job.orElse(null) instanceof Job.OfFault trial
+              && (rest.isEmpty() || trial instanceof Job.OfCall)
+          ? trial.patience()
           : Patience.LIMIT;
+    }
+
+    @Override
+    public void learned(CallMap calls) {
+      if (job.filter(Job.LearnCalls.class::isInstance).isPresent()) {
+        work.learned(calls);
+        results.add(RecoveryResult.of(RecoveryResult.Outcome.RECOVERED, "The calls are known."));
+      }
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.harness.recovery.calls.CallMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,11 @@ abstract class ForwardingListener implements RecoveryListener {
   @Override
   public void suspected(List<String> evidence) {
     next.suspected(evidence);
+  }
+
+  @Override
+  public void learned(CallMap calls) {
+    next.learned(calls);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.ordeal.harness.recovery.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the planner knows of one copy of the stack, from its launch until it is removed. */
 final class Copy {
@@ -31,6 +32,10 @@ final class Copy {
 
   boolean isFresh() {
     return done.isEmpty();
+  }
+
+  boolean hasHadCalls() {
+    return Stream.concat(job.stream(), done.stream()).anyMatch(Job.OfCalls.class::isInstance);
   }
 
   /** Returns the trials of cells that it has done, in their order. */

@@ -8,12 +8,41 @@ import java.util.List;
 public sealed interface Job {
   List<WalkStep> steps();
 
+  /** Injects a fault, and waits for the recovery. */
+  sealed interface OfFault extends Job {
+    Patience patience();
+  }
+
+  /** A job that watches or breaks calls. Its copy takes no cell after it. */
+  sealed interface OfCalls extends Job {}
+
+  /** Finds the calls that the tests cause. */
+  record LearnCalls() implements OfCalls {
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(new WalkStep.LearnCalls());
+    }
+  }
+
+  /** Breaks a call: for a first look, or with full patience on a fresh copy. */
+  record OfCall(WalkStep.BreakCall step, Patience patience) implements OfFault, OfCalls {
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(step);
+    }
+  }
+
   /**
    * Injects the fault of a cell, and waits for the recovery.
    *
    * @param number the number of its trial in the {@code RecoveryTrials}
    */
-  record OfCell(int number, Kind kind, List<WalkStep> steps) implements Job {}
+  record OfCell(int number, Kind kind, List<WalkStep> steps) implements OfFault {
+    @Override
+    public Patience patience() {
+      return kind.patience();
+    }
+  }
 
   /** Runs the tests without any fault. All runs must pass. */
   record Control(WalkStep.WatchSuite watch) implements Job {

@@ -41,6 +41,7 @@ public final class RecoveryTally {
         switch (result.outcome()) {
           case BROKEN -> State.NEVER;
           case DOWNTIME -> State.DOWNTIME;
+          case WARNED -> State.INVALID;
           case LOST -> State.LOST;
           case DOUBLED -> State.TWICE;
           case UNCLEAR, UNUSABLE_TESTS, CANNOT_FAIL -> State.UNCLEAR;
@@ -75,7 +76,7 @@ public final class RecoveryTally {
             result.words(),
             result.wrongItems(),
             result.items(),
-            result.details().brief(),
+            state == State.INVALID ? "warning" : result.details().brief(),
             result.details().diagnoses(),
             result.details().caveats()));
   }

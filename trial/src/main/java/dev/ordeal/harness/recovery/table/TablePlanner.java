@@ -14,13 +14,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Decides what runs next for a recovery table: cells, their repeats, the restarts of suspects, and
  * controls. It hears how each job goes, and does no I/O. Not thread-safe.
  *
  * <p>With room for several copies, the first gets no fault. It runs the tests beside the others,
- * and no failure counts unless they pass there.
+ * and no failure counts unless they pass there. A further one breaks the {@link CallTrials calls}.
  */
 public final class TablePlanner {
   /** Hears what the planner has decided. */
@@ -29,15 +30,28 @@ public final class TablePlanner {
 
     /** Hears a cell's result, and the trial that has shown it. */
     default void settled(Cell cell, RecoveryResult result, Report trial) {}
+
+    /** Hears that the stack has recovered from a broken call, perhaps with warnings. */
+    default void passed(List<WalkStep> steps, RecoveryResult result) {}
+
+    /** Hears that a broken call has failed on a fresh copy too. */
+    default void failed(Report trial) {}
   }
+
+  /** With fewer copies, the calls come after the cells. */
+  private static final int ROOM_FOR_CALLS = 3;
 
   private final Listener listener;
   private final TableCells cells;
+  private final CallTrials calls;
   private final Controls controls = new Controls();
   private final List<Copy> copies = new ArrayList<>();
 
   /** The first copy, as long as it has had no fault. */
   private Optional<Copy> controlCopy = Optional.empty();
+
+  /** The copy that takes first looks at broken calls. */
+  private Optional<Copy> breaker = Optional.empty();
 
   private int capacity = 1;
 
@@ -54,7 +68,22 @@ public final class TablePlanner {
    * @param limit the time that the stack gets to recover
    */
   public TablePlanner(RecoveryTrials trials, List<Cell> order, Duration limit, Listener listener) {
+    this(trials, order, limit, Optional.empty(), listener);
+  }
+
+  /**
+   * Plans a table, and the calls beside it.
+   *
+   * @param ofCalls picks the ways to break a call that are tried; empty if none is
+   */
+  public TablePlanner(
+      RecoveryTrials trials,
+      List<Cell> order,
+      Duration limit,
+      Optional<UnaryOperator<List<WalkStep.BreakCall>>> ofCalls,
+      Listener listener) {
     this.listener = listener;
+    calls = new CallTrials(ofCalls, listener);
     cells = new TableCells(trials, order, limit);
   }
 
@@ -80,6 +109,10 @@ public final class TablePlanner {
 
   TableCells cells() {
     return cells;
+  }
+
+  public CallTrials calls() {
+    return calls;
   }
 
   /** Returns what must pass on a stack without faults, before a trial's result is believed. */
@@ -122,9 +155,16 @@ public final class TablePlanner {
   }
 
   private boolean isComplete() {
-    return cells.open().findAny().isEmpty()
-        && cells.waiting().findAny().isEmpty()
-        && !needsStopAll();
+    return hasAllCells() && calls.isDone() && !needsStopAll();
+  }
+
+  boolean hasAllCells() {
+    return cells.open().findAny().isEmpty() && cells.waiting().findAny().isEmpty();
+  }
+
+  private boolean needsBreaker() {
+    return calls.nextLook().isPresent()
+        && breaker.filter(each -> each.state() != Copy.State.ENDING).isEmpty();
   }
 
   private boolean needsStopAll() {
@@ -145,6 +185,7 @@ public final class TablePlanner {
                 each -> each.trial().filter(job -> !cells.of(job).wasSuspected()).isPresent());
     long work =
         forFreshCopies().size()
+            + (needsBreaker() ? 1 : 0)
             + (savesTime || workers() == 0 ? cells.waiting().count() : 0)
             + (needsStopAll() && !runs(Job.StopAll.class::isInstance) && !hasFreeSoon ? 1 : 0);
     if (isStopped || copies.size() >= capacity || starting >= Math.min(work, mostStarting)) {
@@ -167,6 +208,7 @@ public final class TablePlanner {
     return (int)
         copies.stream()
             .filter(each -> each.state() != Copy.State.ENDING && !(isSeveral() && isControl(each)))
+            .filter(each -> !each.hasHadCalls())
             .count();
   }
 
@@ -191,6 +233,7 @@ public final class TablePlanner {
   }
 
   void removed(Copy copy) {
+    copy.end();
     copies.remove(copy);
   }
 
@@ -217,6 +260,13 @@ public final class TablePlanner {
 
   private Optional<Job> choose(Copy copy) {
     List<Job> urgent = forFreshCopies();
+    boolean hasRoom = capacity >= ROOM_FOR_CALLS;
+    Optional<Job> look =
+        calls.nextLook().filter(any -> needsBreaker() || breaker.equals(Optional.of(copy)));
+    if (hasRoom && look.isPresent() && !(copy.isFresh() && !calls.confirmations().isEmpty())) {
+      breaker = Optional.of(copy);
+      return look;
+    }
     if (copy.isFresh() && !urgent.isEmpty()) {
       return Optional.of(urgent.get(0));
     }
@@ -227,10 +277,17 @@ public final class TablePlanner {
         cells
             .waiting()
             .filter(each -> !cells.isInDoubt(each) || copy.isFresh())
+            .filter(any -> !copy.hasHadCalls())
             .min(Comparator.comparing(cells::isInDoubt));
-    if (needsStopAll()
-        && !runs(Job.StopAll.class::isInstance)
-        && (cell.isEmpty() || controls.doubtsTests() || cells.proofs().findAny().isPresent())) {
+    if (cells.waiting().findAny().isEmpty() && !isStopAllUrgent()) {
+      look.ifPresent(any -> breaker = Optional.of(copy));
+      Optional<Job> ofCalls = look.or(calls::nextHold);
+      if (ofCalls.isPresent()) {
+        return ofCalls;
+      }
+    }
+    if (isStopAllUrgent()
+        || (needsStopAll() && !runs(Job.StopAll.class::isInstance) && cell.isEmpty())) {
       return Optional.of(new Job.StopAll());
     }
     // Beside other copies, a fresh one can begin the long wait at once, while another repeats.
@@ -243,9 +300,16 @@ public final class TablePlanner {
                     : Kind.SHARED));
   }
 
+  private boolean isStopAllUrgent() {
+    return needsStopAll()
+        && !runs(Job.StopAll.class::isInstance)
+        && (controls.doubtsTests() || cells.proofs().findAny().isPresent());
+  }
+
   /** Returns the jobs that need a fresh copy and have not begun, the most urgent first. */
   private List<Job> forFreshCopies() {
-    List<Job> jobs = new ArrayList<>(cells.repeats().toList());
+    List<Job> jobs = new ArrayList<>(calls.confirmations());
+    jobs.addAll(cells.repeats().toList());
     cells
         .proofs()
         .flatMap(proof -> controlOf(proof).stream())
@@ -285,6 +349,8 @@ public final class TablePlanner {
           copy.trials().stream()
               .flatMap(each -> TableCells.faultsOf(cells.of(each), each.kind()).stream())
               .toList());
+    } else if (job instanceof Job.OfCalls ofCalls) {
+      calls.begin(ofCalls);
     } else if (job instanceof Job.Control) {
       listener.say("running the tests as often on a fresh stack without any fault");
     }
@@ -312,6 +378,14 @@ public final class TablePlanner {
     }
   }
 
+  /** Returns what a job tries, unless it is a control. */
+  Optional<String> nameOf(Job job) {
+    if (job instanceof Job.OfCell trial) {
+      return Optional.of(cells.of(trial).cell().name());
+    }
+    return Optional.of("broken calls").filter(any -> job instanceof Job.OfCalls);
+  }
+
   boolean awaitsControl() {
     return controls.delaysFailure();
   }
@@ -325,15 +399,20 @@ public final class TablePlanner {
       suspect(copy, List.of(report.result().words()));
     }
     copy.finishJob();
-    if (isControl(copy)) {
-      controls.setRunning(false);
+    if (report.job() instanceof Job.OfCalls) {
+      report.run().ifPresent(ended -> copy.end());
+      calls.learn(report);
     } else {
-      controls.wantRun();
+      if (isControl(copy)) {
+        controls.setRunning(false);
+      } else {
+        controls.wantRun();
+      }
+      if (!report.isPass() || report.job() instanceof Job.StopAll) {
+        copy.end();
+      }
+      learn(report);
     }
-    if (!report.isPass() || report.job() instanceof Job.StopAll) {
-      copy.end();
-    }
-    learn(report);
     copies.stream()
         .filter(
             each ->

@@ -8,10 +8,12 @@ import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.harness.recovery.calls.CallMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -49,6 +51,9 @@ public final class TableRun {
 
     boolean takesCells();
 
+    /** Returns whether the user has set a time, in which the cells then come before the calls. */
+    boolean hasTimeLimit();
+
     /** Returns whether the search is to end now, without finishing the cells that have begun. */
     boolean hasEnough();
   }
@@ -64,6 +69,7 @@ public final class TableRun {
   private final TablePlanner planner;
   private final Place place;
   private final Host host;
+  private final CallBudget budget;
   private final Turns turns = new Turns();
   private final List<Worker> workers = new ArrayList<>();
   private Optional<Baseline> baseline = Optional.empty();
@@ -85,6 +91,7 @@ public final class TableRun {
     this.planner = planner;
     this.place = place;
     this.host = host;
+    budget = new CallBudget(planner.calls());
   }
 
   /** Runs until the planner has no more work. All copies are removed when it returns or throws. */
@@ -154,7 +161,10 @@ public final class TableRun {
     planner.addCopy(mostStarting, savesTime).ifPresent(this::launch);
     turns.grant(System.nanoTime());
     host.working(status());
-    baseline.map(first -> timeLeft(first, planner.capacity() - 1)).ifPresent(host::endsIn);
+    baseline
+        .map(first -> List.of(timeLeft(first, planner.capacity() - 1), budget.timeLeft(first)))
+        .map(Collections::max)
+        .ifPresent(host::endsIn);
   }
 
   private void applyLimits() {
@@ -162,6 +172,9 @@ public final class TableRun {
       planner.stop();
     } else if (!host.takesCells() && hasBegunCell) {
       planner.cells().takeNoMore();
+      planner.calls().takeNoMore(/* keepsHolds= */ false);
+    } else if (!host.hasTimeLimit()) {
+      budget.apply();
     }
   }
 
@@ -213,8 +226,8 @@ public final class TableRun {
   private String status() {
     List<String> cells =
         workers.stream()
-            .flatMap(each -> each.copy.trial().stream())
-            .map(job -> planner.cells().of(job).cell().name())
+            .flatMap(each -> each.copy.job().stream())
+            .flatMap(job -> planner.nameOf(job).stream())
             .distinct()
             .toList();
     if (workers.size() == 1 || (baseline.isEmpty() && !workers.isEmpty())) {
@@ -442,6 +455,15 @@ public final class TableRun {
     }
 
     @Override
+    public void learned(CallMap calls) {
+      change(
+          () -> {
+            planner.calls().learned(calls);
+            budget.begin();
+          });
+    }
+
+    @Override
     public void foundStuck(String service) {
       change(() -> copy.trial().ifPresent(job -> planner.cells().foundStuck(job, service)));
     }
@@ -468,6 +490,8 @@ public final class TableRun {
             Urgency urgency = asked;
             if (copy.job().filter(Job.OneRun.class::isInstance).isPresent()) {
               urgency = planner.awaitsControl() ? Urgency.USUAL : Urgency.LOW;
+            } else if (copy.hasHadCalls() && host.hasTimeLimit() && !planner.hasAllCells()) {
+              urgency = Urgency.LOW;
             }
             turns.request(
                 copy, workers.size() == 1 ? Urgency.USUAL : urgency, then, System.nanoTime());

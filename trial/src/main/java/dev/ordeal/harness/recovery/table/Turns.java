@@ -26,6 +26,7 @@ final class Turns {
   private Optional<Copy> holder = Optional.empty();
   private Optional<Copy> reserved = Optional.empty();
   private long freeSinceNanos;
+  private Urgency lastGranted = Urgency.USUAL;
 
   /** Gives turns only to this copy, until they are {@link #open}. */
   void reserveFor(Copy copy) {
@@ -65,13 +66,17 @@ final class Turns {
         .min(Comparator.comparing(request -> request.urgencyAt(nowNanos)))
         .filter(
             request ->
-                request.urgencyAt(nowNanos) != Urgency.LOW
-                    || nowNanos - freeSinceNanos >= GRACE_NANOS)
+                !yields(request.urgencyAt(nowNanos)) || nowNanos - freeSinceNanos >= GRACE_NANOS)
         .ifPresent(
             request -> {
               queue.remove(request);
               holder = Optional.of(request.copy());
+              lastGranted = request.urgency();
               request.then().run();
             });
+  }
+
+  private boolean yields(Urgency urgency) {
+    return urgency == Urgency.LOW || (urgency == Urgency.USUAL && lastGranted == Urgency.FOLLOWED);
   }
 }

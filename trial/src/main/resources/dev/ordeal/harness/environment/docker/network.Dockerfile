@@ -4,4 +4,5 @@ RUN apt-get update -qq \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends iptables iproute2 \
  && rm -rf /var/lib/apt/lists/*
 COPY network.pl /usr/local/bin/ordeal-network
-RUN chmod 755 /usr/local/bin/ordeal-network
+COPY calls.pl /usr/local/bin/ordeal-calls
+RUN chmod 755 /usr/local/bin/ordeal-network /usr/local/bin/ordeal-calls

@@ -1,0 +1,150 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.harness.recovery.calls.CallNames;
+import dev.ordeal.harness.recovery.calls.Exchange;
+import dev.ordeal.harness.recovery.calls.RecordedRun;
+import dev.ordeal.harness.recovery.calls.UsualAnswers;
+import dev.ordeal.nemesis.Scheduler;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Runs the tests, or sends one of their requests again, while the taps of the stack follow. */
+final class RunRecorder {
+  private static final long POLL_NANOS = 10_000_000L;
+  private static final long LONGEST_ANSWER_NANOS = 10_000_000_000L;
+
+  /** A run with what the taps have seen of it. */
+  record Ended(RecordedRun run, Observation tests) {}
+
+  /** A request that was sent again. */
+  record Resent(Exchange exchange, boolean wasHit) {}
+
+  private final Scheduler scheduler;
+  private final CallTaps taps;
+  private final SuiteRunner tests;
+  private final Duration runLimit;
+  private final Optional<ItemClients> items;
+  private final CallNames names = new CallNames();
+  private final UsualAnswers usual = new UsualAnswers();
+  private Optional<RecordedRun> present = Optional.empty();
+  private Optional<String> problem = Optional.empty();
+
+  RunRecorder(
+      Scheduler scheduler,
+      CallTaps taps,
+      SuiteRunner tests,
+      Duration runLimit,
+      Optional<ItemClients> items) {
+    this.scheduler = scheduler;
+    this.taps = taps;
+    this.tests = tests;
+    this.runLimit = runLimit;
+    this.items = items;
+  }
+
+  CallNames names() {
+    return names;
+  }
+
+  UsualAnswers usual() {
+    return usual;
+  }
+
+  /** Taps the containers that are new, and says why if that has failed. */
+  Optional<String> attach() {
+    try {
+      taps.attach();
+    } catch (EnvironmentException e) {
+      problem = Optional.of(e.getMessage());
+    }
+    return problem;
+  }
+
+  /** Begins to follow a run that someone else starts. It hears only the requests. */
+  RecordedRun listen() {
+    RecordedRun run = new RecordedRun(names, Optional.empty());
+    taps.listen(run);
+    return run;
+  }
+
+  /** Hands in one item if the stack has such commands, and runs the tests. */
+  void run(Optional<RecordedRun.Fault> fault, Urgency urgency, Consumer<Ended> then) {
+    attach();
+    RecordedRun run = new RecordedRun(names, fault);
+    Consumer<Observation> ended = seen -> then.accept(new Ended(run, seen));
+    if (items.isEmpty()) {
+      tests.run(runLimit, urgency, () -> hearCalls(run), ended);
+      return;
+    }
+    hearCalls(run);
+    run.allowResends(false); // The item would be done twice.
+    items
+        .get()
+        .writeOne(
+            () -> {
+              run.allowResends(true);
+              tests.run(runLimit, urgency, ended);
+            });
+  }
+
+  private void hearCalls(RecordedRun run) {
+    taps.listen(run);
+    taps.hearCalls(true);
+    present = Optional.of(run);
+    // Each call that is heard waits for this process, which slows a long run down.
+    await(
+        () -> !present.equals(Optional.of(run)) || run.isFull(),
+        Long.MAX_VALUE,
+        () -> present.filter(run::equals).ifPresent(full -> taps.hearCalls(false)));
+  }
+
+  /** Ends a run of {@link #run}. Everything that it has caused so far is then in it. */
+  void end(RecordedRun run) {
+    run.release();
+    taps.hearCalls(false);
+    present = Optional.empty();
+  }
+
+  /** Lets the taps pass on all that they have seen so far. */
+  void flush() {
+    taps.hearCalls(present.filter(run -> !run.isFull()).isPresent());
+  }
+
+  /** Sends a request again, and waits until its exchange passes a test, or for some seconds. */
+  void resend(
+      Exchange request,
+      Optional<RecordedRun.Fault> fault,
+      Predicate<Exchange> isDone,
+      Consumer<Resent> then) {
+    RecordedRun run = new RecordedRun(names, fault);
+    hearCalls(run);
+    Exchange again = run.resend(request, taps);
+    await(
+        () -> isDone.test(again),
+        scheduler.now() + LONGEST_ANSWER_NANOS,
+        () -> {
+          end(run);
+          then.accept(new Resent(again, run.hit().isPresent()));
+        });
+  }
+
+  /** Calls back once a condition holds, or at a time of the scheduler. */
+  void await(BooleanSupplier condition, long untilNanos, Runnable then) {
+    scheduler.schedule(
+        scheduler.now() + POLL_NANOS,
+        () -> {
+          if (condition.getAsBoolean() || scheduler.now() >= untilNanos) {
+            then.run();
+          } else {
+            await(condition, untilNanos, then);
+          }
+        });
+  }
+}

@@ -1,0 +1,82 @@
+package dev.ordeal.harness.environment;
+
+import java.util.Optional;
+
+/**
+ * Sees the TCP calls that the services of a stack receive, and can break them. A call is what a
+ * client sends on a new connection, or after a reply. Its bytes are as secret as a password.
+ *
+ * <p>This type is internal.
+ */
+public interface CallTaps {
+  /** What becomes of a call. */
+  enum Action {
+    PASS,
+    /** It passes, and its observer gets the beginning of its bytes and of its reply. */
+    RECORD,
+    /** It never arrives, and both ends see a reset. */
+    RESET,
+    /** It arrives, and both ends see a reset in place of its reply. */
+    DROP_REPLY,
+    /** Its reply is held until the call is {@link Handle#end ended}. */
+    HOLD_REPLY
+  }
+
+  /** A call that is under way. */
+  interface Handle {
+    String service();
+
+    int port();
+
+    /** Resets a recorded call for its client only, so that its service keeps working on it. */
+    void detachClient();
+
+    /** Releases a held reply, or ends a call that was detached or {@link #send sent}. */
+    void end();
+  }
+
+  /** Follows one call. It is called in other threads. */
+  interface Observer {
+    default void sent(byte[] bytes) {}
+
+    /** Hears a part of a recorded reply. Of any other, it hears without bytes that it has begun. */
+    default void answered(byte[] bytes) {}
+
+    /** Hears that one end has closed the connection of a recorded or held call. */
+    default void closed(boolean byCaller) {}
+  }
+
+  /** What to do with a call, and who follows it. */
+  record Decision(Action action, Observer observer) {
+    public static final Decision PASS = new Decision(Action.PASS, new Observer() {});
+  }
+
+  /** Decides about each call while it waits. It is called in other threads. */
+  interface Listener {
+    /**
+     * Hears the first bytes of a call.
+     *
+     * @param caller empty if the call is a request of the tests
+     */
+    Decision heard(Handle call, Optional<String> caller, byte[] beginning);
+  }
+
+  /**
+   * Taps the containers that have started since the last time.
+   *
+   * @throws EnvironmentException if the engine or its kernel does not allow it
+   */
+  void attach() throws EnvironmentException;
+
+  /** Has a listener decide from now on, and forgets the observers of earlier calls. */
+  void listen(Listener listener);
+
+  /**
+   * Sets whether the listener hears the calls between services, beside the requests of the tests.
+   * When this returns, listener and observers have heard all that happened before.
+   */
+  void hearCalls(boolean hears);
+
+  /** Sends a recorded request to a service of this copy, unless none of its containers runs. */
+  Optional<Handle> send(String service, int port, byte[] request, Observer observer);
+}

@@ -1,0 +1,92 @@
+package dev.ordeal.harness.recovery.calls;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.walk.Call;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The calls that each run of the tests causes, in their order.
+ *
+ * @param remarks say what limits it
+ */
+public record CallMap(List<CallMap.Entry> entries, List<String> remarks) {
+  /**
+   * A call.
+   *
+   * @param position its place among the {@code calls} of its request, from 1
+   */
+  public record Entry(Call call, int position, int calls, boolean hasReply) {}
+
+  /** Keeps what two runs have in common. */
+  public static CallMap of(RecordedRun first, RecordedRun second) {
+    Set<Call> earlier =
+        first.calls().stream()
+            .flatMap(each -> Stream.concat(Stream.of(each.inRun()), each.inRequest().stream()))
+            .collect(Collectors.toSet());
+    // A call that comes in a different request each time is known by its place in the whole run.
+    Set<Call> placed = new HashSet<>();
+    Map<Optional<Call.Request>, Integer> totals = new HashMap<>();
+    for (SeenCall each : second.calls()) {
+      each.inRequest().filter(earlier::contains).ifPresent(call -> placed.add(kindOf(call)));
+      each.inRequest().ifPresent(call -> totals.merge(call.request(), 1, Integer::sum));
+    }
+    Map<Optional<Call.Request>, Integer> positions = new HashMap<>();
+    List<Entry> entries = new ArrayList<>();
+    for (SeenCall each : second.calls()) {
+      each.inRequest().ifPresent(call -> positions.merge(call.request(), 1, Integer::sum));
+      Optional<Call> call =
+          placed.contains(kindOf(each.inRun())) ? each.inRequest() : Optional.of(each.inRun());
+      if (call.filter(earlier::contains).isPresent()) {
+        Optional<Call.Request> request = call.get().request();
+        int position =
+            request.isPresent()
+                ? positions.get(request)
+                : positions.merge(request, 1, Integer::sum);
+        entries.add(
+            new Entry(
+                call.get(), position, totals.getOrDefault(request, position), each.isAnswered()));
+      }
+    }
+    return new CallMap(entries, remarks(entries, second));
+  }
+
+  private static Call kindOf(Call call) {
+    return new Call(Optional.empty(), call.caller(), call.dependency(), call.name(), 1);
+  }
+
+  private static List<String> remarks(List<Entry> entries, RecordedRun run) {
+    if (entries.isEmpty()) {
+      return List.of(
+          run.calls().isEmpty()
+              ? "no call is broken, since the tests cause none from one service to another"
+              : "no call is broken, since the tests cause different ones in each run");
+    }
+    List<String> remarks = new ArrayList<>();
+    if (run.isFull()) {
+      remarks.add(
+          "only the first %s of a run are looked at; shorter tests reach the later ones"
+              .formatted(Phrases.count(RecordedRun.MOST, "call")));
+    }
+    if (run.requests().stream().allMatch(each -> each.answer().isEmpty())) {
+      remarks.add(
+          "Ordeal sees no request of the tests in plain HTTP, and so cannot tell a lost write from an honest error");
+    }
+    return remarks;
+  }
+
+  /** Returns such as {@code call 14 of 14}, if a call is known and belongs to a request. */
+  public Optional<String> positionOf(Call call) {
+    return entries.stream()
+        .filter(each -> each.call().equals(call) && call.request().isPresent())
+        .findFirst()
+        .map(each -> "call %s of %s".formatted(each.position(), each.calls()));
+  }
+}

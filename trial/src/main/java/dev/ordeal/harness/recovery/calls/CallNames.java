@@ -1,0 +1,126 @@
+package dev.ordeal.harness.recovery.calls;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.ordeal.report.secret.Secrets;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Names a call by its first bytes. A name is stored, and so must hold no value: it has only a verb
+ * from the lists here, with the table of an SQL statement or the constant parts of an HTTP path.
+ * Any other call has an empty name. Thread-safe.
+ */
+public final class CallNames {
+  /** What a call is likely to do. */
+  public enum Kind {
+    COMMIT("COMMIT|EXEC|COMMITTRANSACTION"),
+    BEGIN("BEGIN|START|MULTI|SAVEPOINT|LOCK|WATCH"),
+    WRITE(
+        "INSERT|UPDATE|DELETE|REPLACE|MERGE|UPSERT|CREATE|TRUNCATE|COPY|CALL|NOTIFY|FINDANDMODIFY"
+            + "|POST|PUT|PATCH|[HMP]?SET(?:EX|NX)?|HMSET|ADD|CAS|APPEND|H?DEL|UNLINK|P?EXPIRE(?:AT)?"
+            + "|[HZ]?(?:INCR|DECR)(?:BY)?|[LR]PUSH|B?[LR]POP(?:LPUSH)?|B?LMOVE|[LSZ]REM|[SZX]ADD"
+            + "|B?ZPOPMIN|XACK|PUBLISH|EVAL(?:SHA)?|FCALL"),
+    OTHER(
+        "SELECT|SHOW|WITH|ROLLBACK|RELEASE|DISCARD|DEALLOCATE|LISTEN|FIND|AGGREGATE|[HM]?GETS?"
+            + "|HMGET|HGETALL|EXISTS|P?TTL|KEYS|SCAN|[LZX]RANGE(?:BYSCORE)?|LLEN|SMEMBERS|SISMEMBER"
+            + "|XREAD(?:GROUP)?|P?SUBSCRIBE|PING|AUTH|HELLO|INFO|CLIENT|QUIT");
+
+    private final String verbs;
+
+    Kind(String verbs) {
+      this.verbs = verbs;
+    }
+
+    /** Returns the kind of a name. */
+    public static Kind of(String name) {
+      String verb = name.split(" ", 2)[0];
+      return Stream.of(values()).filter(each -> verb.matches(each.verbs)).findFirst().orElse(OTHER);
+    }
+  }
+
+  /** A verb that comes later is more likely part of a value. */
+  private static final int VERB_WITHIN = 120;
+
+  private static final int MOST_SEGMENTS = 8;
+
+  private static final Pattern HTTP =
+      Pattern.compile(
+          "^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|PROPFIND|PROPPATCH|MKCOL|MOVE|COPY|REPORT)"
+              + " (?:https?://[^/ ]*+)?/([^ ?#;]*+)");
+  private static final Pattern TLS_RECORD = Pattern.compile("^[\\x14-\\x17]\\x03");
+
+  /** The byte before a statement is often its length, which can look like a letter. */
+  private static final Pattern VERB =
+      Pattern.compile(
+          Stream.of(Kind.values())
+              .map(each -> each.verbs)
+              .collect(
+                  Collectors.joining("|", "(?i)(?:(?<!\\w)|(?<=\\x00\\w))(", ")(?![\\w:.-])")));
+
+  private static final Pattern TABLE =
+      Pattern.compile(
+          "(?is)^(?:UPDATE|(?:SELECT|DELETE)[^'\\x00]*?\\sFROM|(?:INSERT|REPLACE)[^'\\x00]*?\\sINTO)"
+              + "\\s++(?:ONLY\\s++)?(?:[\"`]?\\w++[\"`]?\\.)?[\"`]?([a-z_]{1,40}+\\d?[a-z_]{0,40}+)\\b");
+  private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/");
+
+  /** Ids and tokens have digits or many capitals. */
+  private static final Pattern PLAIN_SEGMENT =
+      Pattern.compile("v?\\d\\.\\d|v\\d|[a-zA-Z_.$][a-z_.-]{0,24}+(?:[A-Z][a-z_.-]{2,16}+){0,3}+");
+
+  private final Set<String> segments = new HashSet<>();
+  private boolean isLearning = true;
+
+  /** Has any segment of a path that was not seen so far count as an id. */
+  public synchronized void endLearning() {
+    isLearning = false;
+  }
+
+  static boolean isHttp(byte[] beginning) {
+    return HTTP.matcher(new String(beginning, ISO_8859_1)).find();
+  }
+
+  synchronized String of(byte[] beginning) {
+    String text = new String(beginning, ISO_8859_1);
+    Matcher request = HTTP.matcher(text);
+    if (request.find()) {
+      return Stream.of(request.group(2).split("/", -1))
+          .limit(MOST_SEGMENTS)
+          .map(this::segment)
+          .collect(Collectors.joining("/", request.group(1) + " /", ""));
+    }
+    return TLS_RECORD.matcher(text).find() ? "" : statement(COMMENT.matcher(text).replaceAll(" "));
+  }
+
+  private String segment(String text) {
+    if (isLearning && PLAIN_SEGMENT.matcher(text).matches() && isPublic(text)) {
+      segments.add(text);
+    }
+    return text.isEmpty() || segments.contains(text) ? text : "*";
+  }
+
+  private static boolean isPublic(String word) {
+    return Secrets.maskedName(word).equals(word);
+  }
+
+  private static String statement(String text) {
+    Matcher verb = VERB.matcher(text);
+    if (!verb.find() || verb.start() > VERB_WITHIN) {
+      return "";
+    }
+    Matcher table = TABLE.matcher(text.substring(verb.start()));
+    return verb.group(1).toUpperCase(Locale.ROOT)
+        + Optional.of(table)
+            .filter(Matcher::find)
+            .map(found -> found.group(1))
+            .filter(CallNames::isPublic)
+            .map(" "::concat)
+            .orElse("");
+  }
+}

@@ -1,0 +1,112 @@
+package dev.ordeal.harness.recovery.calls;
+
+import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.walk.Call;
+import java.io.ByteArrayOutputStream;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A request of the tests and its answer, as far as they have come. Thread-safe. */
+public final class Exchange implements CallTaps.Observer {
+  /** A request of this size may be longer than what the taps report. */
+  private static final int LONGEST_RESENT = 200 << 10;
+
+  private final Call.Request request;
+  private final String service;
+  private final int port;
+  private final AtomicLong freeBytes;
+  private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
+
+  /** The services that work on it: the one that has got it, and all that those have called. */
+  private final Set<String> services = new HashSet<>();
+
+  private boolean isWhole;
+  private boolean hasEnded;
+  private boolean isClosed;
+
+  /**
+   * Begins one.
+   *
+   * @param isRepeatable false for what must not be sent twice, or is no plain HTTP
+   * @param freeBytes what all exchanges of its run may still keep
+   */
+  Exchange(
+      Call.Request request, String service, int port, boolean isRepeatable, AtomicLong freeBytes) {
+    this.request = request;
+    this.service = service;
+    this.port = port;
+    this.freeBytes = freeBytes;
+    isWhole = isRepeatable;
+    services.add(service);
+  }
+
+  /** Returns an exchange for the same request, which has not been sent yet. */
+  Exchange again(AtomicLong free) {
+    return new Exchange(request, service, port, /* isRepeatable= */ false, free);
+  }
+
+  /** Sends its bytes again, for another exchange to follow. */
+  Optional<CallTaps.Handle> resend(CallTaps taps, Exchange follower) {
+    return taps.send(service, port, sent.toByteArray(), follower);
+  }
+
+  public Call.Request request() {
+    return request;
+  }
+
+  boolean isRead() {
+    return request.name().startsWith("GET ") || request.name().startsWith("HEAD ");
+  }
+
+  public synchronized boolean isRepeatable() {
+    return isWhole && sent.size() < LONGEST_RESENT;
+  }
+
+  /** Returns whether its service has begun to answer it, or has closed its connection. */
+  public synchronized boolean hasEnded() {
+    return hasEnded;
+  }
+
+  public Optional<Answer> answer() {
+    return Answer.of(answer.toByteArray());
+  }
+
+  synchronized boolean involves(String caller) {
+    return services.contains(caller);
+  }
+
+  synchronized void involve(String dependency) {
+    services.add(dependency);
+  }
+
+  @Override
+  public synchronized void sent(byte[] bytes) {
+    if (freeBytes.addAndGet(-bytes.length) >= 0) {
+      sent.writeBytes(bytes);
+    } else {
+      isWhole = false;
+    }
+  }
+
+  @Override
+  public synchronized void answered(byte[] bytes) {
+    hasEnded = true;
+    if (freeBytes.addAndGet(-bytes.length) >= 0) {
+      answer.writeBytes(bytes);
+    }
+  }
+
+  @Override
+  public synchronized void closed(boolean byCaller) {
+    hasEnded |= !byCaller;
+    isClosed |= !byCaller;
+  }
+
+  /** Returns whether no more of its answer is to come. */
+  public synchronized boolean isComplete() {
+    return isClosed || answer().filter(Answer::isWhole).isPresent();
+  }
+}

@@ -1,0 +1,198 @@
+package dev.ordeal.harness.recovery.calls;
+
+import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.environment.CallTaps.Action;
+import dev.ordeal.harness.environment.CallTaps.Decision;
+import dev.ordeal.harness.walk.Call;
+import dev.ordeal.report.search.CallFault;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/**
+ * Follows the requests and calls of one run of the tests, and breaks at most one call. Thread-safe.
+ */
+public final class RecordedRun implements CallTaps.Listener {
+  /** What comes after this many calls, or this many requests, is not looked at. */
+  static final int MOST = 2_000;
+
+  private static final long MOST_BYTES = 32 << 20;
+
+  /** Breaks the first call that passes a test. */
+  public record Fault(CallFault way, Predicate<SeenCall> target) {}
+
+  /**
+   * The call that was broken.
+   *
+   * @param requests how many requests had begun by then
+   */
+  public record Hit(SeenCall call, int requests, long nanos) {}
+
+  private final CallNames names;
+  private final Optional<Fault> fault;
+  private final AtomicLong freeBytes = new AtomicLong(MOST_BYTES);
+  private final List<Exchange> requests = new ArrayList<>();
+  private final List<SeenCall> calls = new ArrayList<>();
+  private final IdentityHashMap<Exchange, CallTaps.Handle> handles = new IdentityHashMap<>();
+  private final Map<String, Integer> requestCounts = new HashMap<>();
+  private final Map<Call, Integer> callCounts = new HashMap<>();
+
+  /** The calls that wait for {@link #release}. */
+  private final List<CallTaps.Handle> held = new ArrayList<>();
+
+  private boolean hasAimed;
+  private boolean allowsResends = true;
+  private Optional<Hit> hit = Optional.empty();
+
+  public RecordedRun(CallNames names, Optional<Fault> fault) {
+    this.names = names;
+    this.fault = fault;
+  }
+
+  /** Sets whether the requests from now on may be sent again. */
+  public synchronized void allowResends(boolean allows) {
+    allowsResends = allows;
+  }
+
+  /** Sends a request of an earlier run as the request of this one, and returns its new exchange. */
+  public synchronized Exchange resend(Exchange earlier, CallTaps taps) {
+    Exchange again = earlier.again(freeBytes);
+    requests.add(again);
+    earlier.resend(taps, again).ifPresentOrElse(held::add, () -> again.closed(false));
+    return again;
+  }
+
+  @Override
+  public synchronized Decision heard(
+      CallTaps.Handle call, Optional<String> caller, byte[] beginning) {
+    if ((caller.isPresent() ? calls : requests).size() >= MOST) {
+      return Decision.PASS;
+    }
+    return caller.isPresent() ? called(call, caller.get(), beginning) : requested(call, beginning);
+  }
+
+  private Decision requested(CallTaps.Handle handle, byte[] beginning) {
+    boolean isHttp = CallNames.isHttp(beginning);
+    String name = isHttp ? names.of(beginning) : "request to " + handle.service();
+    Exchange exchange =
+        new Exchange(
+            new Call.Request(name, requestCounts.merge(name, 1, Integer::sum)),
+            handle.service(),
+            handle.port(),
+            isHttp && allowsResends,
+            freeBytes);
+    requests.add(exchange);
+    handles.put(exchange, handle);
+    return new Decision(Action.RECORD, exchange);
+  }
+
+  private Decision called(CallTaps.Handle handle, String caller, byte[] beginning) {
+    String name = names.of(beginning);
+    Optional<Exchange> exchange = exchangeOf(caller);
+    exchange.ifPresent(each -> each.involve(handle.service()));
+    SeenCall call =
+        new SeenCall(
+            next(Optional.empty(), caller, handle.service(), name),
+            exchange.map(each -> next(Optional.of(each.request()), caller, handle.service(), name)),
+            exchange,
+            beginning.length);
+    calls.add(call);
+    if (hasAimed || fault.filter(each -> each.target().test(call)).isEmpty()) {
+      return new Decision(Action.PASS, call);
+    }
+    hasAimed = true;
+    return new Decision(aimAt(call, handle, fault.orElseThrow().way()), call);
+  }
+
+  private Action aimAt(SeenCall call, CallTaps.Handle handle, CallFault way) {
+    return switch (way) {
+      case DROP_CALL -> {
+        noteHit(call);
+        yield Action.RESET;
+      }
+      case DROP_REPLY -> {
+        call.whenAnswered(() -> noteHit(call));
+        yield Action.DROP_REPLY;
+      }
+      case HOLD_REPLY -> {
+        held.add(handle);
+        call.whenAnswered(() -> noteHold(call));
+        yield Action.HOLD_REPLY;
+      }
+    };
+  }
+
+  private synchronized void noteHit(SeenCall call) {
+    hit = Optional.of(new Hit(call, requests.size(), System.nanoTime()));
+  }
+
+  /**
+   * The tests need not wait for a minute, and the service must not hear that they have given up.
+   */
+  private synchronized void noteHold(SeenCall call) {
+    noteHit(call);
+    call.exchange()
+        .filter(each -> !each.hasEnded())
+        .map(handles::get)
+        .ifPresent(
+            request -> {
+              request.detachClient();
+              held.add(request);
+            });
+  }
+
+  /** Returns the latest request that a service works on, or else the one that it has done last. */
+  private Optional<Exchange> exchangeOf(String caller) {
+    Optional<Exchange> latest = Optional.empty();
+    for (int i = requests.size() - 1; i >= 0; i--) {
+      Exchange each = requests.get(i);
+      if (each.involves(caller)) {
+        if (!each.hasEnded()) {
+          return Optional.of(each);
+        }
+        latest = latest.or(() -> Optional.of(each));
+      }
+    }
+    return latest;
+  }
+
+  private Call next(Optional<Call.Request> request, String caller, String dependency, String name) {
+    int number = callCounts.merge(new Call(request, caller, dependency, name, 1), 1, Integer::sum);
+    return new Call(request, caller, dependency, name, number);
+  }
+
+  /** Ends what is held, detached or sent again. */
+  public synchronized void release() {
+    hasAimed = true;
+    held.forEach(CallTaps.Handle::end);
+    held.clear();
+  }
+
+  public synchronized Optional<Hit> hit() {
+    return hit;
+  }
+
+  /** Returns whether the caller of a call has made a later one to the same dependency. */
+  public synchronized boolean hasCallAfter(SeenCall call) {
+    return calls.stream()
+        .skip(calls.indexOf(call) + 1L)
+        .anyMatch(each -> each.inRun().pair().equals(call.inRun().pair()));
+  }
+
+  public synchronized boolean isFull() {
+    return calls.size() >= MOST;
+  }
+
+  synchronized List<Exchange> requests() {
+    return List.copyOf(requests);
+  }
+
+  synchronized List<SeenCall> calls() {
+    return List.copyOf(calls);
+  }
+}

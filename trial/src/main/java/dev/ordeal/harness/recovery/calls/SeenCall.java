@@ -1,0 +1,74 @@
+package dev.ordeal.harness.recovery.calls;
+
+import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.walk.Call;
+import java.util.Optional;
+
+/** A call between two services in one run of the tests. Thread-safe. */
+public final class SeenCall implements CallTaps.Observer {
+  private final Call inRun;
+  private final Optional<Call> inRequest;
+  private final Optional<Exchange> exchange;
+  private final int size;
+  private volatile Runnable whenAnswered = () -> {};
+  private volatile boolean isAnswered;
+  private volatile boolean isGivenUp;
+
+  SeenCall(Call inRun, Optional<Call> inRequest, Optional<Exchange> exchange, int size) {
+    this.inRun = inRun;
+    this.inRequest = inRequest;
+    this.exchange = exchange;
+    this.size = size;
+  }
+
+  Call inRun() {
+    return inRun;
+  }
+
+  Optional<Call> inRequest() {
+    return inRequest;
+  }
+
+  /** Returns the request of the tests that its caller has got last. */
+  public Optional<Exchange> exchange() {
+    return exchange;
+  }
+
+  public boolean is(Call call) {
+    return inRun.equals(call) || inRequest.equals(Optional.of(call));
+  }
+
+  /**
+   * Returns whether another call takes the place of this one, in a request that is sent again. A
+   * new connection moves encrypted calls to other positions, but leaves them their sizes.
+   */
+  public boolean isRepeatedBy(SeenCall other) {
+    return inRun.name().isEmpty()
+        ? other.inRun.pair().equals(inRun.pair()) && other.size == size
+        : inRequest.filter(other::is).isPresent();
+  }
+
+  boolean isAnswered() {
+    return isAnswered;
+  }
+
+  /** Returns whether its caller has closed the connection while its reply was held. */
+  public boolean isGivenUp() {
+    return isGivenUp;
+  }
+
+  void whenAnswered(Runnable action) {
+    whenAnswered = action;
+  }
+
+  @Override
+  public void answered(byte[] bytes) {
+    isAnswered = true;
+    whenAnswered.run();
+  }
+
+  @Override
+  public void closed(boolean byCaller) {
+    isGivenUp |= byCaller;
+  }
+}

@@ -1,0 +1,263 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.recovery.Patience;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.harness.recovery.calls.CallOrder;
+import dev.ordeal.harness.walk.Call;
+import dev.ordeal.harness.walk.WalkStep.BreakCall;
+import dev.ordeal.report.search.CallFault;
+import dev.ordeal.report.search.CallRow;
+import dev.ordeal.report.search.CallRow.Attempt;
+import dev.ordeal.report.search.CallRow.State;
+import dev.ordeal.report.search.Diagnosis;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The calls that a search breaks, and what follows from each. One copy takes a first look at call
+ * after call, and a fresh one repeats what fails there. It knows nothing of copies.
+ */
+public final class CallTrials {
+  /** Each unclear call costs a copy, and tests that stumble once will do so again. */
+  private static final int MOST_UNCLEAR = 3;
+
+  /** Docker waits longer and longer before it starts a service that keeps crashing. */
+  private static final int CRASHES_IN_A_ROW = 3;
+
+  private final UnaryOperator<List<BreakCall>> share;
+  private final TablePlanner.Listener listener;
+  private final List<BreakCall> waiting = new ArrayList<>();
+  private final Map<BreakCall, Attempt> attempts = new LinkedHashMap<>();
+  private final Map<String, CallSuspect> suspects = new LinkedHashMap<>();
+  private final Map<Call.Pair, Integer> crashes = new HashMap<>();
+
+  /** The first title of each group of warnings. */
+  private final Map<String, String> warningTitles = new HashMap<>();
+
+  private final List<String> notes = new ArrayList<>();
+  private List<CallMap.Entry> entries = List.of();
+  private boolean needsLearning;
+  private boolean takesMore = true;
+  private int running;
+  private int unclear;
+
+  /**
+   * Plans the calls of a search.
+   *
+   * @param share picks the faults that it tries; empty if it breaks no calls
+   */
+  CallTrials(Optional<UnaryOperator<List<BreakCall>>> share, TablePlanner.Listener listener) {
+    this.share = share.orElse(all -> List.of());
+    this.listener = listener;
+    needsLearning = share.isPresent();
+  }
+
+  void learned(CallMap map) {
+    entries = map.entries();
+    map.remarks().forEach(this::note);
+    waiting.addAll(share.apply(CallOrder.of(map)));
+    waiting.forEach(step -> attempts.put(step, new Attempt(step.way(), State.LEFT_OUT, "")));
+    if (!waiting.isEmpty()) {
+      listener.say(
+          "the tests cause %s between services; there are %s to break them"
+              .formatted(
+                  Phrases.count(entries.size(), "call"), Phrases.count(waiting.size(), "way")));
+    }
+  }
+
+  private void note(String words) {
+    notes.add(words);
+    listener.say("note: " + words);
+  }
+
+  /** Begins no further fault, except for held replies if those are to stay. */
+  void takeNoMore(boolean keepsHolds) {
+    needsLearning = false;
+    takesMore = false;
+    waiting.removeIf(step -> !keepsHolds || step.way() != CallFault.HOLD_REPLY);
+  }
+
+  private Stream<BreakCall> open() {
+    return waiting.stream()
+        .filter(
+            step -> suspects.values().stream().noneMatch(each -> each.blocks(step.call().pair())));
+  }
+
+  /** Returns the next job of the copy that takes first looks. */
+  Optional<Job> nextLook() {
+    if (needsLearning) {
+      return Optional.of(new Job.LearnCalls());
+    }
+    return open()
+        .min(
+            Comparator.comparing(
+                step -> crashes.getOrDefault(step.call().pair(), 0) >= CRASHES_IN_A_ROW))
+        .map(CallTrials::look);
+  }
+
+  /** Returns a job that mostly waits, and so can run beside that copy. */
+  Optional<Job> nextHold() {
+    return open()
+        .filter(step -> step.way() == CallFault.HOLD_REPLY)
+        .findFirst()
+        .map(CallTrials::look);
+  }
+
+  private static Job look(BreakCall step) {
+    return new Job.OfCall(step, Patience.FIRST_LOOK);
+  }
+
+  /** Returns the jobs that need a fresh copy. */
+  List<Job> confirmations() {
+    return suspects.values().stream()
+        .flatMap(each -> each.next().stream())
+        .<Job>map(step -> new Job.OfCall(step, Patience.FULL))
+        .toList();
+  }
+
+  boolean isDone() {
+    return running == 0 && nextLook().isEmpty() && confirmations().isEmpty();
+  }
+
+  /** Returns how many faults wait for their first look. */
+  long left() {
+    return open().count();
+  }
+
+  void begin(Job.OfCalls job) {
+    running++;
+    needsLearning = false;
+    if (job instanceof Job.OfCall trial && trial.patience() == Patience.FULL) {
+      suspectOf(trial.step()).orElseThrow().begin();
+      listener.say("repeating it on a fresh stack: " + suspectOf(trial.step()).get().title());
+    } else if (job instanceof Job.OfCall trial) {
+      waiting.remove(trial.step());
+    }
+  }
+
+  private Optional<CallSuspect> suspectOf(BreakCall step) {
+    return suspects.values().stream().filter(each -> each.steps().contains(step)).findFirst();
+  }
+
+  void learn(Report report) {
+    running--;
+    RecoveryResult result = report.result();
+    if (!(report.job() instanceof Job.OfCall trial)) {
+      if (!report.isPass()) {
+        note("no call is broken. " + result.words());
+      }
+      return;
+    }
+    if (report.isPass() && result.details().brokenCalls() > 0) {
+      listener.passed(trial.steps(), result);
+    }
+    if (trial.patience() == Patience.FULL) {
+      afterRepeat(suspectOf(trial.step()).orElseThrow(), report);
+    } else if (result.outcome().isFailure()) {
+      suspect(trial.step(), result);
+    } else {
+      afterLook(trial.step(), result);
+    }
+  }
+
+  private void afterRepeat(CallSuspect suspect, Report report) {
+    RecoveryResult result = report.result();
+    if (result.outcome().isFailure()) {
+      suspect.confirm(result.details().diagnoses().get(0).title());
+      listener.say("confirmed: " + suspect.title());
+      listener.failed(report);
+    } else {
+      suspect.dismiss();
+      listener.say(
+          "not confirmed: %s. On a fresh stack: %s"
+              .formatted(
+                  suspect.title(),
+                  report.isPass() && result.details().brokenCalls() == 0
+                      ? "The call did not come."
+                      : result.words()));
+    }
+  }
+
+  private void suspect(BreakCall step, RecoveryResult result) {
+    Diagnosis seen = result.details().diagnoses().get(0);
+    if (!suspects.containsKey(seen.group())) {
+      boolean isCostly = result.outcome() == Outcome.BROKEN || result.wrongItems() > 0;
+      suspects.put(seen.group(), new CallSuspect(seen.title(), isCostly));
+      listener.say("suspected: " + seen.title() + "\n" + seen.text().indent(2).stripTrailing());
+    }
+    suspects.get(seen.group()).add(step);
+  }
+
+  private void afterLook(BreakCall step, RecoveryResult result) {
+    int hits = result.details().brokenCalls();
+    Optional<Diagnosis> warning = result.details().warnings().stream().findFirst();
+    State state = result.passedInFault() ? State.HANDLED : State.HONEST_ERROR;
+    String finding = "";
+    if (!result.outcome().isPass()) {
+      state = State.UNCLEAR;
+      finding = "After %s was broken: %s".formatted(step.call().words(), result.words());
+      if (++unclear == MOST_UNCLEAR) {
+        takeNoMore(/* keepsHolds= */ false);
+        note("no further call is broken, since the tests could not judge " + unclear + " of them");
+      }
+    } else if (hits == 0) {
+      state = State.NOT_MET;
+    } else if (warning.isPresent()) {
+      state = State.WARNING;
+      finding = warningTitles.computeIfAbsent(warning.get().group(), any -> warning.get().title());
+    } else if (hits == 1 && step.resends() > 0 && takesMore) {
+      waiting.add(CallOrder.inRuns(step));
+    }
+    if (result.outcome() == Outcome.RECOVERED_AFTER_CRASH) {
+      crashes.merge(step.call().pair(), 1, Integer::sum);
+    }
+    attempts.put(step, new Attempt(step.way(), state, finding));
+  }
+
+  /** Returns what limits the result. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  /** Returns each call with what breaking it has done so far. */
+  public List<CallRow> rows() {
+    Map<BreakCall, Attempt> all = new LinkedHashMap<>(attempts);
+    for (CallSuspect suspect : suspects.values()) {
+      suspect
+          .steps()
+          .forEach(
+              step -> all.put(step, new Attempt(step.way(), suspect.state(), suspect.title())));
+    }
+    Map<Call, List<Attempt>> byCall =
+        all.entrySet().stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.getKey().call(),
+                    Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    return entries.stream()
+        .map(entry -> row(entry).with(byCall.getOrDefault(entry.call(), List.of())))
+        .toList();
+  }
+
+  private static CallRow row(CallMap.Entry entry) {
+    Call call = entry.call();
+    return new CallRow(
+        call.request().map(Call.Request::words).orElse(""),
+        entry.position(),
+        call.caller(),
+        call.dependency(),
+        call.name(),
+        List.of());
+  }
+}

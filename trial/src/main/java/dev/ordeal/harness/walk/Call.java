@@ -1,0 +1,36 @@
+package dev.ordeal.harness.walk;
+
+import java.util.Optional;
+
+/**
+ * A call from one service to another, as it is found again in each run of the tests.
+ *
+ * <p>This type is internal.
+ *
+ * @param request empty for a call that belongs to no request, as a worker's does
+ * @param name such as {@code INSERT notes}; empty if it is encrypted or has no known words
+ * @param number its place among the calls with these services and this name, in its request or else
+ *     in the whole run
+ */
+public record Call(
+    Optional<Call.Request> request, String caller, String dependency, String name, int number) {
+  /** A request of the tests, by its name and its place among those of that name. */
+  public record Request(String name, int number) {
+    public String words() {
+      return number == 1 ? name : name + " #" + number;
+    }
+  }
+
+  /** A caller and its dependency. */
+  public record Pair(String caller, String dependency) {}
+
+  public Pair pair() {
+    return new Pair(caller, dependency);
+  }
+
+  /** Returns such as {@code SET, in POST /notes}. */
+  public String words() {
+    String own = name.isEmpty() ? "call " + number : name;
+    return own + request.map(each -> ", in " + each.words()).orElse(", outside of requests");
+  }
+}

@@ -1,0 +1,292 @@
+#!/usr/bin/perl
+# Reports the calls that reach one container, and breaks those that the harness chooses. It runs in the
+# container's network and sees packets through a queue of the kernel (nfnetlink_queue). So it also works
+# on connections that are older than itself, and the server keeps seeing its callers' addresses.
+#
+# A call is what a client sends on a new connection, or after a reply. DATA is hexadecimal.
+#
+# It prints:
+#   ready
+#   call ID ADDRESS PORT DATA   a call begins, and waits for one of the five decisions below
+#   sent ID DATA                the bytes of a recorded call
+#   answer ID DATA              the bytes of a recorded reply; of any other only that it has begun
+#   closed ID caller|server     an end has closed the connection of a recorded or held call
+#   synced
+#
+# It reads:
+#   pass | record | reset | drop_reply | hold_reply
+#   ignore ADDRESS...           passes the calls from these addresses unreported, and prints "synced"
+#   detach ID                   resets a call for its client only; the server keeps working on it
+#   send ID ADDRESS PORT DATA   makes a recorded call of its own
+#   end ID                      releases a held reply, or ends a call that was detached or sent
+use strict;
+use warnings;
+use IO::Select;
+use Socket qw(:DEFAULT MSG_DONTWAIT SOCK_NONBLOCK);
+
+# Constants of Linux, and of linux/netfilter/nfnetlink_queue.h.
+my ($AF_NETLINK, $NETLINK_NETFILTER, $SO_RCVBUFFORCE, $IPPROTO_RAW) = (16, 12, 33, 255);
+my ($QUEUE_SUBSYSTEM, $PACKET, $VERDICT, $CONFIG) = (3, 0, 1, 2);
+my ($PACKET_HEADER, $PAYLOAD, $VERDICT_HEADER) = (1, 10, 2);
+my ($CONFIG_COMMAND, $CONFIG_COPY, $CONFIG_MASK, $CONFIG_FLAGS) = (1, 2, 4, 5);
+my ($BIND, $COPY_PACKET, $FAIL_OPEN, $UNSEGMENTED) = (1, 2, 1, 4);
+my ($DROP, $ACCEPT) = (0, 1);
+my ($FIN, $SYN, $RST) = (1, 2, 4);
+
+my $QUEUE          = 60_000;
+my $TO_QUEUE       = "-j NFQUEUE --queue-num $QUEUE --queue-bypass";
+my $NAME_BYTES     = 1024;
+my $RECORDED_BYTES = 256 << 10;
+my $HELD_PACKETS   = 100;
+
+my ($netlink, $raw, $iptables);
+my %connections;    # by the addresses and ports of both ends
+my %calls;          # the connections of recorded and held calls, by id
+my %own;            # the calls of "send", by id
+my %ignored;
+my ($input, $last_id) = ('', 0);
+
+sub tell_kernel {
+    my ($type, %attributes) = @_;
+    my $body = pack('C C n', 0, 0, $QUEUE);
+    $body .= pack('S S a* x!4', 4 + length $attributes{$_}, $_, $attributes{$_}) for keys %attributes;
+    send($netlink, pack('L S S L L', 16 + length $body, $QUEUE_SUBSYSTEM << 8 | $type, 1, 0, 0) . $body, 0);
+}
+
+sub verdict { tell_kernel($VERDICT, $VERDICT_HEADER => pack('N N', @_)) }
+
+# The table mangle comes before the rules of cuts and delays, which so still apply.
+sub add_rule { return system("$iptables -w 5 -t mangle -A @_ $TO_QUEUE >/dev/null 2>&1") == 0 }
+
+sub open_queue {
+    socket($raw, AF_INET, SOCK_RAW, $IPPROTO_RAW) or die "containers may not open raw sockets: $!\n";
+    socket($netlink, $AF_NETLINK, SOCK_RAW, $NETLINK_NETFILTER)
+        && bind($netlink, pack('S S L L', $AF_NETLINK, 0, 0, 0))
+        or die "this kernel has no packet queues in containers\n";
+    setsockopt($netlink, SOL_SOCKET, $SO_RCVBUFFORCE, pack('i', 8 << 20));
+    my $flags = pack('N', $FAIL_OPEN | $UNSEGMENTED);
+    tell_kernel($CONFIG, $CONFIG_COMMAND => pack('C C n', $BIND, 0, 0));
+    tell_kernel($CONFIG, $CONFIG_COPY => pack('N C', 0xffff, $COPY_PACKET), $CONFIG_MASK => $flags, $CONFIG_FLAGS => $flags);
+    for ('iptables-nft', 'iptables-legacy') {
+        $iptables = $_;
+        return if add_rule('INPUT ! -i lo -p tcp -m conntrack --ctdir ORIGINAL')
+            && add_rule('OUTPUT ! -o lo -p tcp -m conntrack --ctdir REPLY');
+    }
+    die "this kernel has no packet queues in containers\n";
+}
+
+sub send_reset {
+    my ($from, $from_port, $to, $to_port, $sequence) = @_;
+    my $tcp = pack('n n N N C C n n n', $from_port, $to_port, $sequence, 0, 5 << 4, $RST, 0, 0, 0);
+    my $sum = unpack('%32n*', $from . $to . pack('n n', 6, 20) . $tcp);
+    $sum = ($sum & 0xffff) + ($sum >> 16) while $sum >> 16;
+    substr($tcp, 16, 2, pack('n', ~$sum & 0xffff));
+    send($raw, pack('C C n n n C C n', 0x45, 0, 40, 0, 0, 64, 6, 0) . $from . $to . $tcp, 0, pack_sockaddr_in(0, $to));
+}
+
+sub reset_client { my ($it) = @_; send_reset(@$it{qw(server port client client_port client_awaits)}) }
+sub reset_server { my ($it) = @_; send_reset(@$it{qw(client client_port server port server_awaits)}) }
+
+sub reset_both {
+    my ($it) = @_;
+    $it->{is_reset} = 1;
+    reset_client($it);
+    reset_server($it);
+    return $DROP;
+}
+
+sub record {
+    my ($it, $word, $data) = @_;
+    print "$word $it->{id} ", unpack('H*', $data), "\n" if ($it->{$word} // 0) < $RECORDED_BYTES;
+    $it->{$word} += length $data;
+}
+
+# Returns the part of a packet's data that is no retransmission.
+sub new_data {
+    my ($it, $side, $sequence, $data) = @_;
+    my $old = defined $it->{$side} ? ($it->{$side} - $sequence) & 0xffffffff : 0;
+    $old = 0 if $old >> 31;
+    return '' if $old >= length $data;
+    $it->{$side} = ($sequence + length $data) & 0xffffffff;
+    return substr($data, $old);
+}
+
+sub begin_call {
+    my ($it, $data) = @_;
+    my $address = inet_ntoa($it->{client});
+    delete $calls{$it->{id} // ''};
+    @$it{qw(id is_asking sent answer)} = (++$last_id, 1, 0, 0);
+    return 'ignored' if $ignored{$address};
+    print "call $last_id $address $it->{port} ", unpack('H*', substr($data, 0, $NAME_BYTES)), "\n";
+    my $decision;
+    until ($decision) {
+        read_input() until $input =~ /\n/;
+        $decision = obey();
+    }
+    $calls{$it->{id}} = $it if $decision eq 'record' || $decision eq 'hold_reply';
+    return $decision;
+}
+
+sub from_client {
+    my ($it, $sequence, $acknowledged, $data) = @_;
+    $it->{client_awaits} = $acknowledged;
+    $data = new_data($it, 'client_sent', $sequence, $data);
+    return $ACCEPT if $data eq '';
+    # What a client sends while a reply is held is no new call: it still waits.
+    $it->{decision} = begin_call($it, $data) unless $it->{is_asking} || $it->{held};
+    if ($it->{decision} eq 'reset') {
+        $it->{server_awaits} = $sequence;
+        return reset_both($it);
+    }
+    record($it, 'sent', $data) if $it->{decision} eq 'record';
+    return $ACCEPT;
+}
+
+# Returns no verdict for a packet that is held.
+sub from_server {
+    my ($it, $packet, $sequence, $acknowledged, $data) = @_;
+    $it->{server_awaits} = $acknowledged;
+    return $ACCEPT if $data eq '';
+    my $decision = $it->{decision} // 'ignored';
+    $data = new_data($it, 'server_sent', $sequence, $data);
+    if ($data ne '') {
+        record($it, 'answer', $data) if $decision eq 'record';
+        print "answer $it->{id} \n" if $it->{is_asking} && $decision ne 'record' && $decision ne 'ignored';
+        return reset_both($it) if $decision eq 'drop_reply';
+        $it->{held} //= [] if $decision eq 'hold_reply';
+        $it->{is_asking} = 0;
+    }
+    return $ACCEPT unless $it->{held};
+    return $DROP if $data eq '' || @{$it->{held}} >= $HELD_PACKETS;
+    push @{$it->{held}}, $packet;
+    return undef;
+}
+
+sub judge {
+    my ($packet, $is_incoming, $ip) = @_;
+    my ($first, $from, $to) = unpack 'C x11 a4 a4', $ip;
+    my $tcp = substr($ip, 4 * ($first & 15));
+    my ($from_port, $to_port, $sequence, $acknowledged, $offset, $flags) = unpack 'n n N N C C', $tcp;
+    my $data = substr($tcp, 4 * ($offset >> 4));
+    my @ends = $is_incoming ? ($from, $from_port, $to, $to_port) : ($to, $to_port, $from, $from_port);
+    my $key = pack('a4 n a4 n', @ends);
+    delete $connections{$key} if $flags & $SYN;
+    my $it = $connections{$key};
+    unless ($it) {
+        return $ACCEPT if $data eq '';
+        @{$it = $connections{$key} = {}}{qw(client client_port server port)} = @ends;
+    }
+    if ($it->{is_reset}) {
+        return $flags & $RST ? $ACCEPT : reset_both($it);
+    }
+    if ($it->{is_detached} && ($is_incoming || $flags & $RST)) {
+        return $is_incoming ? $DROP : $ACCEPT;
+    }
+    my $verdict = $is_incoming
+        ? from_client($it, $sequence, $acknowledged, $data)
+        : from_server($it, $packet, $sequence, $acknowledged, $data);
+    if ($flags & ($FIN | $RST)) {
+        my $side = $is_incoming ? 'caller' : 'server';
+        print "closed $it->{id} $side\n" if $calls{$it->{id} // ''} && !$it->{"$side closed"};
+        $it->{"$side closed"} = 1;
+        if (!$it->{held} && !$it->{is_reset} && ($flags & $RST || ($it->{'caller closed'} && $it->{'server closed'}))) {
+            delete $connections{$key};
+            delete $calls{$it->{id} // ''} unless $it->{is_detached};
+        }
+    }
+    return $it->{is_detached} ? $DROP : $verdict;
+}
+
+sub read_packets {
+    while (defined recv($netlink, my $bytes, 1 << 17, MSG_DONTWAIT)) {
+        my ($length, $type) = unpack 'L S', $bytes;
+        next if $type != ($QUEUE_SUBSYSTEM << 8 | $PACKET);
+        my %attributes;
+        for (my $at = 20; $at < $length;) {
+            my ($size, $kind) = unpack "x$at S S", $bytes;
+            $attributes{$kind} = substr($bytes, $at + 4, $size - 4);
+            $at += ($size + 3) & ~3;
+        }
+        my ($packet, $hook) = unpack 'N x2 C', $attributes{$PACKET_HEADER};
+        my $verdict = judge($packet, $hook == 1, $attributes{$PAYLOAD});
+        verdict($verdict, $packet) if defined $verdict;
+        # A stream must not keep commands waiting.
+        return if $packet % 64 == 0;
+    }
+}
+
+# The reset makes the kernel forget which end has opened the connection, so that it needs its own rules.
+sub detach {
+    my ($it) = @_;
+    my $client = inet_ntoa($it->{client});
+    add_rule("INPUT -p tcp -s $client --sport $it->{client_port} --dport $it->{port} ! --syn");
+    add_rule("OUTPUT -p tcp -d $client --dport $it->{client_port} --sport $it->{port}");
+    $it->{is_detached} = 1;
+    reset_client($it);
+}
+
+sub end_call {
+    my ($id) = @_;
+    delete $own{$id};
+    my $it = delete $calls{$id} or return;
+    verdict($ACCEPT, $_) for @{delete $it->{held} // []};
+    $it->{decision} = 'ignored';
+    if (delete $it->{is_detached}) {
+        $it->{server_awaits} = $it->{client_sent};
+        reset_both($it);
+    }
+}
+
+sub send_call {
+    my ($id, $address, $port, $hex) = @_;
+    socket(my $socket, AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0) or die "socket: $!\n";
+    connect($socket, pack_sockaddr_in($port, inet_aton($address)));
+    $own{$id} = {id => $id, socket => $socket, unsent => pack('H*', $hex)};
+}
+
+sub continue_own {
+    my ($it) = @_;
+    my $written = $it->{unsent} eq '' ? 0 : syswrite($it->{socket}, $it->{unsent});
+    substr($it->{unsent}, 0, $written // 0, '');
+    my $read = sysread($it->{socket}, my $data, 1 << 16);
+    return if !defined $read && $!{EAGAIN};
+    record($it, 'answer', $data) if $read;
+    return if $read && $it->{answer} < $RECORDED_BYTES;
+    print "closed $it->{id} server\n";
+    delete $own{$it->{id}};
+}
+
+# When the harness is gone, so is the queue, and all packets pass.
+sub read_input { sysread(STDIN, $input, 1 << 16, length $input) or exit 0 }
+
+# Carries out one line of the input, or returns it if it is a decision.
+sub obey {
+    my ($verb, @words) = split ' ', substr($input, 0, 1 + index($input, "\n"), '');
+    if ($verb eq 'ignore') {
+        %ignored = map { $_ => 1 } @words;
+        print "synced\n";
+    } elsif ($verb eq 'detach') {
+        detach($calls{$words[0]}) if $calls{$words[0]};
+    } elsif ($verb eq 'send') {
+        send_call(@words);
+    } elsif ($verb eq 'end') {
+        end_call(@words);
+    } else {
+        return $verb;
+    }
+    return undef;
+}
+
+$| = 1;
+$SIG{PIPE} = 'IGNORE';
+open_queue();
+print "ready\n";
+while (1) {
+    my $readers = IO::Select->new(\*STDIN, $netlink, map { $_->{socket} } values %own);
+    my $writers = IO::Select->new(map { $_->{socket} } grep { $_->{unsent} ne '' } values %own);
+    my ($readable) = IO::Select->select($readers, $writers, undef);
+    read_input() if grep { fileno $_ == fileno STDIN } @{$readable // []};
+    read_packets();
+    obey() while $input =~ /\n/;
+    continue_own($_) for map { $own{$_} } keys %own;
+}
