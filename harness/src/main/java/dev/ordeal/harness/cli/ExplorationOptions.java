@@ -52,7 +52,7 @@ final class ExplorationOptions {
       names = "--nemesis",
       paramLabel = "FAULTS|all",
       description =
-          "Faults that the search may inject; with walk, only walks (default: all; on Docker, those of main and broken calls).")
+          "Faults that the search may inject; with walk, only walks (default: all; on Docker, the main faults and calls).")
   private String nemesis;
 
   @Option(

@@ -55,21 +55,22 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
   }
 
   private String result() {
-    return search().title()
-        + switch (search().outcome()) {
-          case FAILED ->
-              failures().stream()
-                  .map(FailureEntry::name)
-                  .distinct()
-                  .collect(Collectors.joining(", ", " (", ")"));
-          case PASSED ->
-              isTooShort()
-                  ? " in %s, too few to rule out a rare bug"
-                      .formatted(Phrases.count(search().tried().trials(), "trial"))
-                  : "";
-          case UNKNOWN -> ", because " + whyUnknown();
-          case ERROR, UNFINISHED -> ": " + search().summary();
-        };
+    return search()
+        .title(
+            switch (search().outcome()) {
+              case FAILED ->
+                  failures().stream()
+                      .map(FailureEntry::name)
+                      .distinct()
+                      .collect(Collectors.joining(", ", " (", ")"));
+              case PASSED ->
+                  isTooShort()
+                      ? " in %s, too few to rule out a rare bug"
+                          .formatted(Phrases.count(search().tried().trials(), "trial"))
+                      : "";
+              case UNKNOWN -> ", because " + whyUnknown();
+              case ERROR, UNFINISHED -> ": " + search().summary();
+            });
   }
 
   private String whyUnknown() {

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.VerdictJson;
 import dev.ordeal.harness.FailureMessage;
@@ -12,6 +11,7 @@ import dev.ordeal.harness.target.Judge;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.search.Diagnosis;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -261,6 +261,32 @@ class RecoveryVerdictTests {
             "counter: {command: [sh, -c, 'mkdir /once || sleep 20; exec perl /app/counter.pl']}",
             "--services=counter --nemesis=kill --seeds=1");
 
-    assertThat(result.out()).contains(" s, late", "later than the limit of 4s");
+    assertThat(result.out())
+        .contains(
+            " s, late",
+            "later than the limit of 4s",
+            "WARNING  the stack recovers late after counter is killed");
+  }
+
+  @Test
+  void a_crash_that_heals_is_one_warning_whose_scenario_fails() throws IOException {
+    String worker = WORKER.formatted(HEARTBEAT, "always");
+    String options = "--services=counter --nemesis=kill --seeds=2";
+
+    Result result = explore(worker, options);
+
+    assertThat(result.out())
+        .containsOnlyOnce("WARNING  worker crashes after counter")
+        .contains("result: no failure, 1 warning")
+        .doesNotContain("nothing found");
+    assertThat(result.exitCode()).isZero();
+    Path known = folder.resolve("searches/latest/warnings").toRealPath();
+    Path scenario = known.resolve("crash-of-worker-at-a-fault-of-counter.scenario");
+    Result replay = Result.of("replay", scenario.toString(), "--store=" + folder);
+    assertThat(replay.out() + replay.err()).contains("failed as expected");
+    assertThat(explore(worker, options + " --known=" + known).out())
+        .contains("nothing new")
+        .doesNotContain("WARNING");
+    assertThat(explore(worker, options + " --strict").exitCode()).isEqualTo(1);
   }
 }

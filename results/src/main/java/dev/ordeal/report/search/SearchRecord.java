@@ -144,6 +144,11 @@ public record SearchRecord(
 
   /** Returns the outcome in a few words, with the number of warnings. */
   public String title() {
+    return title("");
+  }
+
+  /** Returns the same, with some words after the outcome. */
+  public String title(String detail) {
     String warned = Quantities.count(warnings.size(), "warning");
     String outcome =
         switch (outcome()) {
@@ -157,7 +162,7 @@ public record SearchRecord(
                   ? failures.isEmpty() ? "nothing found" : "nothing new"
                   : failures.isEmpty() ? "no failure" : "no new failure";
         };
-    return warnings.isEmpty() ? outcome : outcome + ", " + warned;
+    return outcome + detail + (warnings.isEmpty() ? "" : ", " + warned);
   }
 
   /** The failures of a stack count once if they differ only in the kind of fault. */

@@ -28,6 +28,9 @@ public interface CallTaps {
 
     int port();
 
+    /** Returns whether the taps have seen no earlier call on its connection. */
+    boolean isFirst();
+
     /** Resets a recorded call for its client only, so that its service keeps working on it. */
     void detachClient();
 

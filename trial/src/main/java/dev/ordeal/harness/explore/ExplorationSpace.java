@@ -78,6 +78,9 @@ public record ExplorationSpace(
   /** The nemesis of a search on Docker without that option: the main faults, and broken calls. */
   public static final String DEFAULT = "default";
 
+  /** The word for broken calls in the nemesis of a search on Docker. */
+  private static final String CALLS = "calls";
+
   /** Faults that find most defects of whole programs, although {@code all} leaves them out. */
   private static final List<String> OF_PROGRAMS = List.of("restarts", "power", "disk:slow");
 
@@ -106,7 +109,7 @@ public record ExplorationSpace(
 
   /** Returns whether a search on Docker also breaks the calls between services. */
   public boolean breaksCalls() {
-    return List.of(ALL, DEFAULT).contains(nemesis);
+    return faults.contains(CALLS) && !nemesis.equals(MAIN);
   }
 
   /**
@@ -120,7 +123,9 @@ public record ExplorationSpace(
       Target target, WorkloadPlan workload, Faults known, String nemesis) {
     if (ComposeTarget.hostOf(target).isPresent()) {
       List<String> columns =
-          Stream.of(ServiceFault.values()).map(ServiceFault::fault).distinct().toList();
+          Stream.concat(Stream.of(ServiceFault.values()).map(ServiceFault::fault), Stream.of(CALLS))
+              .distinct()
+              .toList();
       List<String> named =
           List.of(ALL, MAIN, DEFAULT).contains(nemesis)
               ? columns

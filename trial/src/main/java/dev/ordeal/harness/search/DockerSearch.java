@@ -138,7 +138,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
     progress.say(target.suite().orElseThrow().note());
     progress.say(
         "starting %s on Docker; faults hit %s"
-            .formatted(target.files(), String.join(", ", tally.table().services())));
+            .formatted(target.files(), String.join(", ", DockerCells.faulted(target))));
     save(false, List.of());
     try (copies) {
       Optional<TableRun.Unfit> unfit;
@@ -166,7 +166,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
             settled.size(), 0, 0, nanos, 0, failed(), List.of(), Coverage.NONE, Optional.empty()),
         Map.of(),
         Optional.empty(),
-        settled.isEmpty() && tally.unfit().isEmpty(),
+        settled.isEmpty() && !trials.cells().isEmpty() && tally.unfit().isEmpty(),
         tally.unfit());
   }
 

@@ -113,7 +113,7 @@ final class CallBreaker {
   private void hold(RecordedRun run, Hit hit, Runnable then) {
     recorder.await(
         () -> hasGoneOn(run, hit),
-        scheduler.now() + hit.nanos() + HOLD_NANOS - System.nanoTime(),
+        hit.nanos() + HOLD_NANOS,
         () -> {
           waitedWithoutLimit = !hasGoneOn(run, hit) && !run.isFull();
           then.run();
@@ -125,7 +125,7 @@ final class CallBreaker {
     return hit.call().isGivenUp()
         || (step.call().request().isEmpty()
             ? run.hasCallAfter(hit.call())
-            : System.nanoTime() - hit.nanos() < LATEST_ANSWER_NANOS
+            : scheduler.now() - hit.nanos() < LATEST_ANSWER_NANOS
                 && hit.call().exchange().filter(Exchange::hasEnded).isPresent());
   }
 

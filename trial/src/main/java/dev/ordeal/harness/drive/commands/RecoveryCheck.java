@@ -532,10 +532,18 @@ final class RecoveryCheck implements OwnTests {
           if (next instanceof Rule.Done done) {
             then.accept(done.result());
           } else {
-            boolean isLong = rule instanceof RecoveryRule recovery && recovery.isWaitingLong();
-            carryOut(next, () -> follow(rule, isLong ? Urgency.LOW : Urgency.USUAL, then));
+            Urgency ofNext = urgencyAfter(rule, seen);
+            carryOut(next, () -> follow(rule, ofNext, then));
           }
         });
+  }
+
+  /** The run after one that has failed may be the one that gives a cell its time. */
+  private static Urgency urgencyAfter(Rule rule, Observation run) {
+    if (rule instanceof RecoveryRule recovery && !run.isGood()) {
+      return recovery.isWaitingLong() ? Urgency.LOW : Urgency.HIGH;
+    }
+    return Urgency.USUAL;
   }
 
   private void tellOf(RecoveryRule rule) {

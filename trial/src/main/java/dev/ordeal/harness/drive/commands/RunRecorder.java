@@ -69,7 +69,7 @@ final class RunRecorder {
 
   /** Begins to follow a run that someone else starts. It hears only the requests. */
   RecordedRun listen() {
-    RecordedRun run = new RecordedRun(names, Optional.empty());
+    RecordedRun run = new RecordedRun(names, Optional.empty(), scheduler::now);
     taps.listen(run);
     return run;
   }
@@ -77,7 +77,7 @@ final class RunRecorder {
   /** Hands in one item if the stack has such commands, and runs the tests. */
   void run(Optional<RecordedRun.Fault> fault, Urgency urgency, Consumer<Ended> then) {
     attach();
-    RecordedRun run = new RecordedRun(names, fault);
+    RecordedRun run = new RecordedRun(names, fault, scheduler::now);
     Consumer<Observation> ended = seen -> then.accept(new Ended(run, seen));
     if (items.isEmpty()) {
       tests.run(runLimit, urgency, () -> hearCalls(run), ended);
@@ -123,7 +123,7 @@ final class RunRecorder {
       Optional<RecordedRun.Fault> fault,
       Predicate<Exchange> isDone,
       Consumer<Resent> then) {
-    RecordedRun run = new RecordedRun(names, fault);
+    RecordedRun run = new RecordedRun(names, fault, scheduler::now);
     hearCalls(run);
     Exchange again = run.resend(request, taps);
     await(

@@ -101,7 +101,7 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
     String id = "own" + sent.incrementAndGet();
     observers.put(id, observer);
     commands.add("send %s %s %s %s".formatted(id, address, port, HEX.formatHex(request)));
-    return new Call(service, port, id, commands);
+    return new Call(service, port, /* isFirst= */ true, id, commands);
   }
 
   @Override
@@ -124,8 +124,10 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
   private void hear(String[] words) {
     switch (words[0]) {
       case "call" -> {
-        Call call = new Call(service, Integer.parseInt(words[3]), words[1], commands);
-        CallTaps.Decision decision = decider.decide(call, words[2], HEX.parseHex(words[4]));
+        Call call =
+            new Call(
+                service, Integer.parseInt(words[3]), words[4].equals("first"), words[1], commands);
+        CallTaps.Decision decision = decider.decide(call, words[2], HEX.parseHex(words[5]));
         if (!decision.equals(CallTaps.Decision.PASS)) {
           observers.put(call.id(), decision.observer());
         }
@@ -151,7 +153,7 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
     super.close();
   }
 
-  private record Call(String service, int port, String id, Commands commands)
+  private record Call(String service, int port, boolean isFirst, String id, Commands commands)
       implements CallTaps.Handle {
     @Override
     public void detachClient() {

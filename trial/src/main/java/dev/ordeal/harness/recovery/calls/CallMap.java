@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 /**
  * The calls that each run of the tests causes, in their order.
  *
+ * @param pooled the callers that keep their connections to a dependency for further requests
  * @param remarks say what limits it
  */
-public record CallMap(List<CallMap.Entry> entries, List<String> remarks) {
+public record CallMap(List<CallMap.Entry> entries, Set<Call.Pair> pooled, List<String> remarks) {
   /**
    * A call.
    *
@@ -55,7 +56,13 @@ public record CallMap(List<CallMap.Entry> entries, List<String> remarks) {
                 call.get(), position, totals.getOrDefault(request, position), each.isAnswered()));
       }
     }
-    return new CallMap(entries, remarks(entries, second));
+    Set<Call.Pair> pooled =
+        entries.stream()
+            .map(each -> each.call().pair())
+            .distinct()
+            .filter(second::reusesConnections)
+            .collect(Collectors.toSet());
+    return new CallMap(entries, pooled, remarks(entries, second));
   }
 
   private static Call kindOf(Call call) {

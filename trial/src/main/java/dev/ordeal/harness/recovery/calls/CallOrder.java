@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists the ways to break the calls of a stack, the most telling first. */
 public final class CallOrder {
@@ -24,31 +26,45 @@ public final class CallOrder {
     NEW_WRITE,
     NEW_READ,
     FURTHER_WRITE,
-    FURTHER_READ
+    FURTHER_READ,
+    /** A lost reply to a read looks like a read that never arrives, and a farewell has no reply. */
+    LITTLE_NEWS
   }
 
   private record Lane(Rank rank, Call.Pair pair) {}
 
-  /** A call, and its place among those of its rank and pair, so that the pairs take turns. */
-  private record Ranked(CallMap.Entry entry, Rank rank, int place, boolean isNew) {}
+  private record Role(Kind kind, Call.Pair pair) {}
 
-  private CallOrder() {}
+  /** A fault, and its place among those of its rank and pair, so that the pairs take turns. */
+  private record Ranked(BreakCall step, Rank rank, int place) {}
 
-  /**
-   * Returns both ways for each call, and then a held reply for each caller and dependency. A caller
-   * sees the same reset in both ways, so only the one without side effects is repeated.
-   */
+  private final CallMap map;
+  private final Set<Call.Pair> named;
+  private final Set<Call> seenNames = new HashSet<>();
+  private final Set<Role> seenRoles = new HashSet<>();
+  private final Map<Lane, Integer> places = new HashMap<>();
+  private final List<Ranked> ranked = new ArrayList<>();
+
+  private CallOrder(CallMap map) {
+    this.map = map;
+    named =
+        map.entries().stream()
+            .map(CallMap.Entry::call)
+            .filter(call -> !call.name().isEmpty())
+            .map(Call::pair)
+            .collect(Collectors.toSet());
+  }
+
+  /** Returns both ways for each call, and then a held reply for each caller and dependency. */
   public static List<BreakCall> of(CallMap map) {
-    List<BreakCall> steps = new ArrayList<>();
-    for (Ranked each : ranked(map)) {
-      Call call = each.entry().call();
-      steps.add(new BreakCall(CallFault.DROP_CALL, call, 1, each.isNew() ? REPEATS : 0));
-      if (each.entry().hasReply()) {
-        steps.add(new BreakCall(CallFault.DROP_REPLY, call, 1, 0));
-      }
-    }
-    toHold(map).forEach(call -> steps.add(new BreakCall(CallFault.HOLD_REPLY, call, 1, 0)));
-    return steps;
+    CallOrder order = new CallOrder(map);
+    map.entries().forEach(order::add);
+    return Stream.concat(
+            order.ranked.stream()
+                .sorted(Comparator.comparing(Ranked::rank).thenComparing(Ranked::place))
+                .map(Ranked::step),
+            toHold(map).stream().map(call -> new BreakCall(CallFault.HOLD_REPLY, call, 1, 0)))
+        .toList();
   }
 
   /** Returns the same fault for a request that cannot be sent again: the tests repeat it. */
@@ -56,42 +72,57 @@ public final class CallOrder {
     return new BreakCall(step.way(), step.call(), REPEATS, 0);
   }
 
-  private static List<Ranked> ranked(CallMap map) {
-    Set<Call> kinds = new HashSet<>();
-    Map<Lane, Integer> places = new HashMap<>();
-    List<Ranked> all = new ArrayList<>();
-    for (CallMap.Entry entry : map.entries()) {
-      Call call = entry.call();
-      boolean isNew =
-          kinds.add(
-              new Call(
-                  Optional.empty(),
-                  call.caller(),
-                  call.dependency(),
-                  call.name(),
-                  call.name().isEmpty() ? call.number() : 1));
-      Rank rank = rank(entry, isNew);
-      all.add(
-          new Ranked(
-              entry, rank, places.merge(new Lane(rank, call.pair()), 1, Integer::sum), isNew));
+  /**
+   * A caller sees the same reset in both ways, so only the one without side effects is repeated. A
+   * caller without a pool can still leak a lock or a thread, and gets that for each kind of call.
+   */
+  private void add(CallMap.Entry entry) {
+    Call call = entry.call();
+    Kind kind = kindOf(entry);
+    boolean isNew =
+        seenNames.add(
+            new Call(
+                Optional.empty(),
+                call.caller(),
+                call.dependency(),
+                call.name(),
+                call.name().isEmpty() ? call.number() : 1));
+    boolean isRepeated =
+        entry.hasReply()
+            && (seenRoles.add(new Role(kind, call.pair()))
+                || (isNew && map.pooled().contains(call.pair())));
+    Rank rank = entry.hasReply() ? rank(kind, isNew, call) : Rank.LITTLE_NEWS;
+    add(new BreakCall(CallFault.DROP_CALL, call, 1, isRepeated ? REPEATS : 0), rank);
+    if (entry.hasReply()) {
+      add(
+          new BreakCall(CallFault.DROP_REPLY, call, 1, 0),
+          kind == Kind.OTHER || kind == Kind.BEGIN ? Rank.LITTLE_NEWS : rank);
     }
-    all.sort(Comparator.comparing(Ranked::rank).thenComparing(Ranked::place));
-    return all;
   }
 
-  private static Rank rank(CallMap.Entry entry, boolean isNew) {
-    Call call = entry.call();
-    Kind kind = Kind.of(call.name());
-    boolean isInWrite =
-        call.request().filter(each -> Kind.of(each.name()) == Kind.WRITE).isPresent();
-    // An encrypted commit is likely to be among the last calls of a request that writes.
-    boolean mayWrite = call.name().isEmpty() && isInWrite;
-    if ((kind == Kind.COMMIT && (isNew || isInWrite))
-        || (mayWrite && entry.position() >= entry.calls() - 1)) {
+  private void add(BreakCall step, Rank rank) {
+    ranked.add(
+        new Ranked(step, rank, places.merge(new Lane(rank, step.call().pair()), 1, Integer::sum)));
+  }
+
+  /** An encrypted commit is likely to be among the last calls of a request that writes. */
+  private Kind kindOf(CallMap.Entry entry) {
+    if (named.contains(entry.call().pair()) || !isInWrite(entry.call())) {
+      return Kind.of(entry.call().name());
+    }
+    return entry.position() >= entry.calls() - 1 ? Kind.COMMIT : Kind.WRITE;
+  }
+
+  private static boolean isInWrite(Call call) {
+    return call.request().filter(each -> Kind.of(each.name()) == Kind.WRITE).isPresent();
+  }
+
+  private static Rank rank(Kind kind, boolean isNew, Call call) {
+    if (kind == Kind.COMMIT && (isNew || isInWrite(call))) {
       return Rank.COMMIT;
     }
     if (kind == Kind.OTHER) {
-      return isNew ? Rank.NEW_READ : mayWrite ? Rank.FURTHER_WRITE : Rank.FURTHER_READ;
+      return isNew ? Rank.NEW_READ : Rank.FURTHER_READ;
     }
     return isNew ? Rank.NEW_WRITE : Rank.FURTHER_WRITE;
   }

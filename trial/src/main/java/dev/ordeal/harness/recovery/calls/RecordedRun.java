@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -35,12 +36,14 @@ public final class RecordedRun implements CallTaps.Listener {
 
   private final CallNames names;
   private final Optional<Fault> fault;
+  private final LongSupplier clock;
   private final AtomicLong freeBytes = new AtomicLong(MOST_BYTES);
   private final List<Exchange> requests = new ArrayList<>();
   private final List<SeenCall> calls = new ArrayList<>();
   private final IdentityHashMap<Exchange, CallTaps.Handle> handles = new IdentityHashMap<>();
   private final Map<String, Integer> requestCounts = new HashMap<>();
   private final Map<Call, Integer> callCounts = new HashMap<>();
+  private final Map<Call.Pair, Integer> connections = new HashMap<>();
 
   /** The calls that wait for {@link #release}. */
   private final List<CallTaps.Handle> held = new ArrayList<>();
@@ -49,7 +52,8 @@ public final class RecordedRun implements CallTaps.Listener {
   private boolean allowsResends = true;
   private Optional<Hit> hit = Optional.empty();
 
-  public RecordedRun(CallNames names, Optional<Fault> fault) {
+  public RecordedRun(CallNames names, Optional<Fault> fault, LongSupplier clock) {
+    this.clock = clock;
     this.names = names;
     this.fault = fault;
   }
@@ -102,6 +106,9 @@ public final class RecordedRun implements CallTaps.Listener {
             exchange,
             beginning.length);
     calls.add(call);
+    if (handle.isFirst()) {
+      connections.merge(call.inRun().pair(), 1, Integer::sum);
+    }
     if (hasAimed || fault.filter(each -> each.target().test(call)).isEmpty()) {
       return new Decision(Action.PASS, call);
     }
@@ -128,7 +135,7 @@ public final class RecordedRun implements CallTaps.Listener {
   }
 
   private synchronized void noteHit(SeenCall call) {
-    hit = Optional.of(new Hit(call, requests.size(), System.nanoTime()));
+    hit = Optional.of(new Hit(call, requests.size(), clock.getAsLong()));
   }
 
   /**
@@ -182,6 +189,16 @@ public final class RecordedRun implements CallTaps.Listener {
     return calls.stream()
         .skip(calls.indexOf(call) + 1L)
         .anyMatch(each -> each.inRun().pair().equals(call.inRun().pair()));
+  }
+
+  /** Returns whether a caller has opened fewer connections than it had requests to serve. */
+  synchronized boolean reusesConnections(Call.Pair pair) {
+    return connections.getOrDefault(pair, 0)
+        < calls.stream()
+            .filter(each -> each.inRun().pair().equals(pair))
+            .map(SeenCall::exchange)
+            .distinct()
+            .count();
   }
 
   public synchronized boolean isFull() {

@@ -54,7 +54,7 @@ public final class DockerCells {
                     .toList())
             .without(cell -> obstacle(cell, target));
     List<Cell> cells = new ArrayList<>(all.cells());
-    if (cells.isEmpty()) {
+    if (cells.isEmpty() && !space.breaksCalls()) {
       throw new IllegalArgumentException(String.join("; ", all.leftOut()));
     }
     all.leftOut().forEach(notes);
@@ -72,7 +72,7 @@ public final class DockerCells {
         .forEach(
             (service, image) ->
                 notes.accept("replace gives %s the image %s".formatted(service, image)));
-    if (cells.size() < shards) {
+    if (cells.size() < shards && !cells.isEmpty()) {
       throw new IllegalArgumentException(
           "the table has %s, which is too few: choose more faults or services, or fewer shards"
               .formatted(Phrases.count(cells.size(), "cell")));
@@ -125,11 +125,7 @@ public final class DockerCells {
    */
   public static Optional<UnaryOperator<List<BreakCall>>> calls(
       ExplorationSpace space, ComposeTarget target, int shard, int shards, long most) {
-    List<String> faulted =
-        ServicesTarget.servicesOf(target).stream()
-            .filter(each -> ServicesTarget.getsFaults(target, each))
-            .map(ServicesTarget.Service::name)
-            .toList();
+    List<String> faulted = faulted(target);
     List<String> callers =
         ServicesTarget.servicesOf(target).stream().map(ServicesTarget.Service::name).toList();
     UnaryOperator<List<BreakCall>> share =
@@ -145,5 +141,13 @@ public final class DockerCells {
 
   private static int hash(BreakCall step) {
     return StepText.of(new BreakCall(step.way(), step.call(), 1, 0)).hashCode();
+  }
+
+  /** Returns the services that get faults. */
+  public static List<String> faulted(ComposeTarget target) {
+    return ServicesTarget.servicesOf(target).stream()
+        .filter(each -> ServicesTarget.getsFaults(target, each))
+        .map(ServicesTarget.Service::name)
+        .toList();
   }
 }

@@ -133,8 +133,11 @@ public record DockerPlace(
   @Override
   public void run(Work work) throws TrialException, IOException {
     Copy copy = new Copy(work);
-    DockerTrial.Ended ended =
-        DockerTrial.run(scenario(trials.inTurn(trials.cells())), copy, copies);
+    List<WalkStep> all =
+        trials.cells().isEmpty()
+            ? List.of(new WalkStep.AwaitSuite())
+            : trials.inTurn(trials.cells());
+    DockerTrial.Ended ended = DockerTrial.run(scenario(all), copy, copies);
     if (ended.run().isPresent() && !copy.taken.isEmpty()) {
       RunDirectory run = ended.run().get().run();
       run.write(

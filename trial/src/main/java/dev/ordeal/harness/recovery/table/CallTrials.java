@@ -1,9 +1,10 @@
 package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.BrokenCall;
 import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.recovery.calls.CallOrder;
 import dev.ordeal.harness.walk.Call;
@@ -13,6 +14,7 @@ import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.CallRow.Attempt;
 import dev.ordeal.report.search.CallRow.State;
 import dev.ordeal.report.search.Diagnosis;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,10 +43,6 @@ public final class CallTrials {
   private final Map<BreakCall, Attempt> attempts = new LinkedHashMap<>();
   private final Map<String, CallSuspect> suspects = new LinkedHashMap<>();
   private final Map<Call.Pair, Integer> crashes = new HashMap<>();
-
-  /** The first title of each group of warnings. */
-  private final Map<String, String> warningTitles = new HashMap<>();
-
   private final List<String> notes = new ArrayList<>();
   private List<CallMap.Entry> entries = List.of();
   private boolean needsLearning;
@@ -135,6 +133,22 @@ public final class CallTrials {
     return open().count();
   }
 
+  /** Estimates how long a job takes, if its fault does what it has done before. */
+  Duration lengthOf(Job.OfCall job, Duration limit, Baseline baseline) {
+    if (job.patience() != Patience.FULL) {
+      return job.step().way() == CallFault.HOLD_REPLY ? BrokenCall.HOLD : Duration.ZERO;
+    }
+    return switch (suspectOf(job.step()).orElseThrow().outcome()) {
+      case BROKEN -> Patience.FULL.of(limit, baseline).plus(baseline.watchLength().multipliedBy(3));
+      case LOST -> limit.plus(baseline.watchLength());
+      default -> baseline.watchLength();
+    };
+  }
+
+  boolean hasBrokenAny() {
+    return !suspects.isEmpty() || attempts.values().stream().anyMatch(Attempt::wasBroken);
+  }
+
   void begin(Job.OfCalls job) {
     running++;
     needsLearning = false;
@@ -164,7 +178,7 @@ public final class CallTrials {
     }
     if (trial.patience() == Patience.FULL) {
       afterRepeat(suspectOf(trial.step()).orElseThrow(), report);
-    } else if (result.outcome().isFailure()) {
+    } else if (CallSuspect.findingOf(result).isPresent() && result.details().brokenCalls() > 0) {
       suspect(trial.step(), result);
     } else {
       afterLook(trial.step(), result);
@@ -174,11 +188,11 @@ public final class CallTrials {
   private void afterRepeat(CallSuspect suspect, Report report) {
     RecoveryResult result = report.result();
     if (result.outcome().isFailure()) {
-      suspect.confirm(result.details().diagnoses().get(0).title());
-      listener.say("confirmed: " + suspect.title());
       listener.failed(report);
+    }
+    if (suspect.learn(result)) {
+      listener.say("confirmed: " + suspect.title());
     } else {
-      suspect.dismiss();
       listener.say(
           "not confirmed: %s. On a fresh stack: %s"
               .formatted(
@@ -190,44 +204,42 @@ public final class CallTrials {
   }
 
   private void suspect(BreakCall step, RecoveryResult result) {
-    Diagnosis seen = result.details().diagnoses().get(0);
-    if (!suspects.containsKey(seen.group())) {
-      boolean isCostly = result.outcome() == Outcome.BROKEN || result.wrongItems() > 0;
-      suspects.put(seen.group(), new CallSuspect(seen.title(), isCostly));
+    Diagnosis seen = CallSuspect.findingOf(result).orElseThrow();
+    if (!suspects.containsKey(seen.group()) && result.outcome().isFailure()) {
       listener.say("suspected: " + seen.title() + "\n" + seen.text().indent(2).stripTrailing());
     }
-    suspects.get(seen.group()).add(step);
+    suspects.computeIfAbsent(seen.group(), any -> new CallSuspect(result)).steps().add(step);
+    if (seen.symptom() == Diagnosis.Symptom.CRASHES) {
+      crashes.merge(step.call().pair(), 1, Integer::sum);
+    }
   }
 
   private void afterLook(BreakCall step, RecoveryResult result) {
     int hits = result.details().brokenCalls();
-    Optional<Diagnosis> warning = result.details().warnings().stream().findFirst();
-    State state = result.passedInFault() ? State.HANDLED : State.HONEST_ERROR;
-    String finding = "";
     if (!result.outcome().isPass()) {
-      state = State.UNCLEAR;
-      finding = "After %s was broken: %s".formatted(step.call().words(), result.words());
+      String why = "%s. %s".formatted(step.call().words(), result.words());
+      attempts.put(step, new Attempt(step.way(), State.UNCLEAR, why));
       if (++unclear == MOST_UNCLEAR) {
         takeNoMore(/* keepsHolds= */ false);
         note("no further call is broken, since the tests could not judge " + unclear + " of them");
       }
-    } else if (hits == 0) {
-      state = State.NOT_MET;
-    } else if (warning.isPresent()) {
-      state = State.WARNING;
-      finding = warningTitles.computeIfAbsent(warning.get().group(), any -> warning.get().title());
-    } else if (hits == 1 && step.resends() > 0 && takesMore) {
+      return;
+    }
+    State passed = result.passedInFault() ? State.HANDLED : State.HONEST_ERROR;
+    attempts.put(step, new Attempt(step.way(), hits == 0 ? State.NOT_MET : passed, ""));
+    if (hits == 1 && step.resends() > 0 && takesMore) {
       waiting.add(CallOrder.inRuns(step));
     }
-    if (result.outcome() == Outcome.RECOVERED_AFTER_CRASH) {
-      crashes.merge(step.call().pair(), 1, Integer::sum);
-    }
-    attempts.put(step, new Attempt(step.way(), state, finding));
   }
 
   /** Returns what limits the result. */
   public List<String> notes() {
-    return List.copyOf(notes);
+    return Stream.concat(
+            notes.stream(),
+            suspects.values().stream()
+                .filter(CallSuspect::isDoubtfulWarning)
+                .map(each -> "a fresh stack has not shown this warning again: " + each.title()))
+        .toList();
   }
 
   /** Returns each call with what breaking it has done so far. */

@@ -195,12 +195,11 @@ final class TableCells {
   }
 
   /** Returns the cell that is being decided, or else the next one. */
-  Cell presentCell() {
+  Optional<Cell> presentCell() {
     return Stream.of(open(), waiting(), cells.stream())
         .flatMap(some -> some)
         .findFirst()
-        .orElseThrow()
-        .cell();
+        .map(CellTrials::cell);
   }
 
   /** Returns the trials that are expected, and have not begun. */

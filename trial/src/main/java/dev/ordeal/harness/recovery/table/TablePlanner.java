@@ -1,6 +1,7 @@
 package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryTrials;
@@ -168,7 +169,7 @@ public final class TablePlanner {
   }
 
   private boolean needsStopAll() {
-    return !controls.canTestsFail() && cells.hasAnyBegun();
+    return !controls.canTestsFail() && (cells.hasAnyBegun() || calls.hasBrokenAny());
   }
 
   /**
@@ -400,7 +401,10 @@ public final class TablePlanner {
     }
     copy.finishJob();
     if (report.job() instanceof Job.OfCalls) {
-      report.run().ifPresent(ended -> copy.end());
+      // A first look may leave its copy fit for more, although it has seen a failure.
+      if (report.run().isPresent() || (!report.isPass() && !isFirstLook(report.job()))) {
+        copy.end();
+      }
       calls.learn(report);
     } else {
       if (isControl(copy)) {
@@ -419,6 +423,10 @@ public final class TablePlanner {
                 each.trial().filter(job -> !cells.of(job).isOpen()).isPresent()
                     || (each.state() == Copy.State.STARTING && isComplete()))
         .forEach(Copy::end);
+  }
+
+  private static boolean isFirstLook(Job job) {
+    return job instanceof Job.OfCall trial && trial.patience() == Patience.FIRST_LOOK;
   }
 
   /** Hears how a job on a stack of its own has ended. */

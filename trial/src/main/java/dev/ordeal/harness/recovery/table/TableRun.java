@@ -83,7 +83,7 @@ public final class TableRun {
   private long failingAtStartNanos;
   private boolean takesTurns;
   private int mostStarting = 1;
-  private boolean hasBegunCell;
+  private boolean hasBegunFault;
   private Optional<Unfit> unfit = Optional.empty();
   private Optional<Throwable> error = Optional.empty();
 
@@ -161,16 +161,26 @@ public final class TableRun {
     planner.addCopy(mostStarting, savesTime).ifPresent(this::launch);
     turns.grant(System.nanoTime());
     host.working(status());
-    baseline
-        .map(first -> List.of(timeLeft(first, planner.capacity() - 1), budget.timeLeft(first)))
-        .map(Collections::max)
-        .ifPresent(host::endsIn);
+    baseline.map(this::timeToEnd).ifPresent(host::endsIn);
+  }
+
+  private Duration timeToEnd(Baseline first) {
+    List<Duration> times = new ArrayList<>();
+    times.add(timeLeft(first, planner.capacity() - 1));
+    times.add(budget.timeLeft(first));
+    for (Worker each : workers) {
+      if (each.copy.job().orElse(null) instanceof Job.OfCall trial) {
+        Duration length = planner.calls().lengthOf(trial, planner.cells().limit(), first);
+        times.add(length.minusNanos(System.nanoTime() - each.sinceNanos));
+      }
+    }
+    return Collections.max(times);
   }
 
   private void applyLimits() {
     if (host.hasEnough()) {
       planner.stop();
-    } else if (!host.takesCells() && hasBegunCell) {
+    } else if (!host.takesCells() && hasBegunFault) {
       planner.cells().takeNoMore();
       planner.calls().takeNoMore(/* keepsHolds= */ false);
     } else if (!host.hasTimeLimit()) {
@@ -205,6 +215,10 @@ public final class TableRun {
     mostStarting = room.starts();
     turns.open();
     room.limit().ifPresent(host::note);
+    if (planner.hasAllCells()) {
+      host.say("the tests pass in " + Phrases.seconds(first.runNanos()));
+      return;
+    }
     host.say(
         "the tests pass in %s; with %s of the stack, the table needs about %s for %s, plus the time that services take to come back"
             .formatted(
@@ -336,7 +350,7 @@ public final class TableRun {
     }
 
     private void endUnfit(RecoveryResult why, Optional<Cell> cell) {
-      boolean wasAmongCopies = cell.isPresent() ? planner.hadSeveral() : workers.size() > 1;
+      boolean wasAmongCopies = copy.job().isPresent() ? planner.hadSeveral() : workers.size() > 1;
       unfit = unfit.or(() -> Optional.of(new Unfit(why, cell, wasAmongCopies)));
       planner.stop();
     }
@@ -419,7 +433,7 @@ public final class TableRun {
           Optional<Job> job = planner.next(copy);
           if (job.isPresent() || copy.state() == Copy.State.ENDING) {
             sinceNanos = System.nanoTime();
-            hasBegunCell |= copy.trial().isPresent();
+            hasBegunFault |= job.filter(Job.OfFault.class::isInstance).isPresent();
             return job;
           }
           try {
@@ -437,7 +451,7 @@ public final class TableRun {
       change(
           () -> {
             if (copy.job().isPresent() && report.result().outcome().isUnfit()) {
-              endUnfit(report.result(), Optional.of(planner.cells().presentCell()));
+              endUnfit(report.result(), planner.cells().presentCell());
             } else {
               planner.learn(copy, report);
               host.changed();
@@ -492,6 +506,8 @@ public final class TableRun {
               urgency = planner.awaitsControl() ? Urgency.USUAL : Urgency.LOW;
             } else if (copy.hasHadCalls() && host.hasTimeLimit() && !planner.hasAllCells()) {
               urgency = Urgency.LOW;
+            } else if (copy.hasHadCalls() && asked == Urgency.USUAL) {
+              urgency = Urgency.HIGH; // A suspected call is not to wait behind the cells that pass.
             }
             turns.request(
                 copy, workers.size() == 1 ? Urgency.USUAL : urgency, then, System.nanoTime());

@@ -7,7 +7,8 @@
 #
 # It prints:
 #   ready
-#   call ID ADDRESS PORT DATA   a call begins, and waits for one of the five decisions below
+#   call ID ADDRESS PORT first|later DATA
+#                               a call of a connection begins, and waits for one of the five decisions below
 #   sent ID DATA                the bytes of a recorded call
 #   answer ID DATA              the bytes of a recorded reply; of any other only that it has begun
 #   closed ID caller|server     an end has closed the connection of a recorded or held call
@@ -114,10 +115,11 @@ sub new_data {
 sub begin_call {
     my ($it, $data) = @_;
     my $address = inet_ntoa($it->{client});
+    my $place = $it->{id} ? 'later' : 'first';
     delete $calls{$it->{id} // ''};
     @$it{qw(id is_asking sent answer)} = (++$last_id, 1, 0, 0);
     return 'ignored' if $ignored{$address};
-    print "call $last_id $address $it->{port} ", unpack('H*', substr($data, 0, $NAME_BYTES)), "\n";
+    print "call $last_id $address $it->{port} $place ", unpack('H*', substr($data, 0, $NAME_BYTES)), "\n";
     my $decision;
     until ($decision) {
         read_input() until $input =~ /\n/;

@@ -3,13 +3,18 @@ package dev.ordeal.harness.recovery.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.ServiceFault;
+import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.target.ServicesTarget.Service;
+import dev.ordeal.harness.walk.Call;
+import dev.ordeal.report.search.CallRow;
+import dev.ordeal.report.search.Diagnosis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +25,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,6 +56,19 @@ class TablePlannerTests {
     Effect(Outcome expected, int seconds) {
       this.expected = expected;
       this.seconds = seconds;
+    }
+  }
+
+  /** What a broken call does, and the state that all calls to its service must end in. */
+  private enum CallEffect {
+    HONEST(CallRow.State.HONEST_ERROR),
+    LOSES(CallRow.State.FAILED),
+    LOSES_AFTER_OTHER_FAULTS(CallRow.State.NOT_CONFIRMED);
+
+    private final CallRow.State expected;
+
+    CallEffect(CallRow.State expected) {
+      this.expected = expected;
     }
   }
 
@@ -90,12 +109,33 @@ class TablePlannerTests {
     private boolean hasStoppedAll;
     private boolean answersControls = true;
 
+    /** The calls to each of these services fail in their way. */
+    private final Map<String, CallEffect> calls;
+
+    private final List<String> failedCalls = new ArrayList<>();
+
     MadeUp(RecoveryTrials trials, Function<Cell, Effect> effects, int capacity, long seed) {
+      this(trials, effects, Map.of(), capacity, seed);
+    }
+
+    MadeUp(
+        RecoveryTrials trials,
+        Function<Cell, Effect> effects,
+        Map<String, CallEffect> calls,
+        int capacity,
+        long seed) {
+      this.calls = calls;
       this.trials = trials;
       this.effects = effects;
       this.capacity = capacity;
       random = new SplittableRandom(seed);
-      planner = new TablePlanner(trials, trials.cells(), Duration.ofSeconds(LIMIT), this);
+      planner =
+          new TablePlanner(
+              trials,
+              trials.cells(),
+              Duration.ofSeconds(LIMIT),
+              calls.isEmpty() ? Optional.empty() : Optional.of(all -> all),
+              this);
     }
 
     private void after(long seconds, Runnable action) {
@@ -139,7 +179,20 @@ class TablePlannerTests {
         after(5, () -> ask(copy));
       } else if (job.get() instanceof Job.OfCell trial) {
         assertThat(wasFresh || trial.kind() == Kind.SHARED).as("%s is fresh", trial).isTrue();
+        assertThat(copy.hasHadCalls()).isFalse();
         inject(copy, trial);
+      } else if (job.get() instanceof Job.OfCall trial) {
+        assertThat(wasFresh || trial.patience() == Patience.FIRST_LOOK).isTrue();
+        breakCall(copy, trial);
+      } else if (job.get() instanceof Job.LearnCalls) {
+        planner
+            .calls()
+            .learned(
+                new CallMap(
+                    calls.keySet().stream().flatMap(MadeUp::callsTo).toList(),
+                    Set.of(),
+                    List.of()));
+        after(3, () -> end(copy, job.get(), List.of(result(Outcome.RECOVERED, 0))));
       } else if (answersControls || !(job.get() instanceof Job.OneRun)) {
         control(copy, job.get());
       } else {
@@ -174,7 +227,7 @@ class TablePlannerTests {
       int patience =
           SLACK
               + switch (trial.kind().patience()) {
-                case BRIEF -> 0;
+                case FIRST_LOOK, BRIEF -> 0;
                 case LIMIT -> LIMIT;
                 case FULL -> 2 * LIMIT;
               };
@@ -208,6 +261,41 @@ class TablePlannerTests {
                         trial,
                         List.of(result(isUnclear ? Outcome.UNCLEAR : Outcome.BROKEN, patience)));
                   }));
+    }
+
+    private static Stream<CallMap.Entry> callsTo(String service) {
+      return Stream.of(1, 2, 3)
+          .map(
+              i ->
+                  new CallMap.Entry(
+                      new Call(Optional.empty(), "web", service, "SET", i), i, 3, true));
+    }
+
+    private void breakCall(Copy copy, Job.OfCall trial) {
+      String service = trial.step().call().dependency();
+      boolean isLost =
+          calls.get(service) == CallEffect.LOSES
+              || (calls.get(service) != CallEffect.HONEST && trial.patience() != Patience.FULL);
+      Diagnosis loss =
+          new Diagnosis(service, service, List.of(), Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE);
+      RecoveryResult result =
+          RecoveryResult.of(isLost ? Outcome.LOST : Outcome.RECOVERED, "")
+              .with(
+                  new RecoveryResult.Details(
+                      "",
+                      isLost ? List.of(loss) : List.of(),
+                      "",
+                      List.of(),
+                      List.of(),
+                      List.of(),
+                      List.of(),
+                      2));
+      after(trial.patience() == Patience.FULL ? LIMIT : 2, () -> end(copy, trial, List.of(result)));
+    }
+
+    @Override
+    public void failed(Report trial) {
+      failedCalls.add(trial.result().details().diagnoses().get(0).title());
     }
 
     private static RecoveryResult result(Outcome outcome, int seconds) {
@@ -257,9 +345,25 @@ class TablePlannerTests {
         effects.put(cell, effect);
         expected.put(cell, effect.expected);
       }
+      Map<String, CallEffect> calls = new TreeMap<>();
+      for (int i = random.nextInt(4); i > 0; i--) {
+        calls.put("d" + i, CallEffect.values()[random.nextInt(CallEffect.values().length)]);
+      }
       for (int copies : List.of(1, 2, 3, 6, 8)) {
-        MadeUp place = new MadeUp(trials, effects::get, copies, seed).run();
+        MadeUp place = new MadeUp(trials, effects::get, calls, copies, seed).run();
 
+        assertThat(place.planner.calls().rows())
+            .hasSize(3 * calls.size())
+            .allSatisfy(
+                row ->
+                    assertThat(row.attempts())
+                        .extracting(CallRow.Attempt::state)
+                        .containsOnly(calls.get(row.dependency()).expected));
+        assertThat(place.failedCalls)
+            .containsExactlyInAnyOrderElementsOf(
+                calls.keySet().stream()
+                    .filter(each -> calls.get(each) == CallEffect.LOSES)
+                    .toList());
         assertThat(place.outcomes).as("seed %s, %s copies", seed, copies).isEqualTo(expected);
         assertThat(place.planner.isOver()).isTrue();
         assertThat(place.hasStoppedAll).isTrue();

@@ -1,0 +1,233 @@
+package dev.ordeal.harness.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.environment.docker.TestEngine;
+import dev.ordeal.report.search.CallRow;
+import dev.ordeal.report.search.SearchRecord;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Breaks the calls of {@code support/planted/calls.yml}, whose front has several bugs to choose
+ * from.
+ */
+@Tag("recovery")
+@Tag("nightly")
+class DockerCallsTests {
+  private static final Path PLANTED = Path.of("../support/planted").toAbsolutePath().normalize();
+
+  @TempDir private Path folder;
+  private int port;
+  private List<String> tests;
+  private String store = "";
+  private String recoveryLimit = "1s";
+
+  @BeforeEach
+  void find_the_engine_and_a_port() throws IOException {
+    TestEngine.engine();
+    try (ServerSocket free = new ServerSocket(0)) {
+      port = free.getLocalPort();
+    }
+    tests = List.of("--", "env", "FRONT=127.0.0.1:" + port, "bash", PLANTED + "/call-test.sh");
+  }
+
+  private Result run(String... words) {
+    return Result.of(
+        Stream.of(Stream.of(words), Stream.of("--store=" + folder.resolve("runs")), tests.stream())
+            .flatMap(some -> some)
+            .toArray(String[]::new));
+  }
+
+  private static String perl(String program) {
+    return "[perl, -MIO::Socket::INET, -e, '%s']"
+        .formatted(program.replace("$", "$$").replace('\n', ' '));
+  }
+
+  private Result search(String variant, String... options) throws IOException {
+    return searchWith("[perl, /front.pl, " + variant + "]", options);
+  }
+
+  private Result searchWith(String front, String... options) throws IOException {
+    Path more =
+        Files.writeString(
+            folder.resolve("more.yml"),
+            """
+            services:
+              front: {command: %s, ports: ['%s:8000'], volumes: ['%s/call-test.sh:/test.sh:ro']}
+              store: {%s}"""
+                .formatted(front, port, PLANTED, store));
+    return run(
+        Stream.concat(
+                Stream.of(
+                    "explore",
+                    "--compose=" + PLANTED.resolve("calls.yml") + "," + more,
+                    "--nemesis=calls",
+                    "--threads=1",
+                    "--set=recovery-limit=" + recoveryLimit),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private Path page() {
+    return folder.resolve("runs/searches/recovery/latest");
+  }
+
+  private SearchRecord record() throws IOException {
+    return SearchRecord.read(page()).orElseThrow();
+  }
+
+  private Path scenarioIn(String subfolder) throws IOException {
+    try (Stream<Path> files = Files.list(page().resolve(subfolder))) {
+      return files.findFirst().orElseThrow().toRealPath();
+    }
+  }
+
+  private static void assertEnds(Result result, int exitCode, String... words) {
+    assertThat(result.out() + result.err()).contains(words);
+    assertThat(result.exitCode()).as("%s", result).isEqualTo(exitCode);
+  }
+
+  @Test
+  void honest_errors_pass_and_each_call_is_listed_in_its_request() throws IOException {
+    assertEnds(search("correct"), 0, "calls  5 broken in 2 requests: no failure", "nothing found");
+
+    assertThat(record().calls())
+        .extracting(CallRow::title)
+        .containsExactly(
+            "PUT /notes/*, call 1: front to store, PUT /*",
+            "GET /notes/*, call 1: front to store, GET /*");
+    assertThat(record().calls().stream().flatMap(row -> row.attempts().stream()))
+        .allMatch(attempt -> attempt.state() == CallRow.State.HONEST_ERROR);
+  }
+
+  @Test
+  void a_confirmed_write_that_is_lost_fails_and_none_of_the_traffic_is_stored() throws IOException {
+    assertEnds(
+        search("planted", "--seeds=2"),
+        1,
+        "FAILED  front confirms a write that store never got",
+        "PUT /notes/* was answered as usual, with 200",
+        "GET /notes/* got 404",
+        "error: PUT failed");
+
+    assertThat(page().resolve("junit.xml")).content().contains("never arrives\"", "<failure");
+    try (Stream<Path> files = Files.walk(folder.resolve("runs"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertThat(Files.readString(file, ISO_8859_1))
+            .as("%s", file)
+            .doesNotContain("query-value", "header-value", "body-value");
+      }
+    }
+    Path scenario = scenarioIn("new");
+    assertEnds(run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
+    Path known = Files.createDirectory(folder.resolve("known"));
+    Files.copy(scenario, known.resolve("lost.scenario"));
+    assertEnds(search("planted", "--seeds=1", "--known=" + known), 0, "nothing new");
+  }
+
+  @Test
+  void a_write_that_only_comes_late_is_not_lost() throws IOException {
+    recoveryLimit = "20s";
+
+    Result result = search("retries", "--seeds=1");
+
+    assertEnds(result, 0, "not confirmed: front confirms a write");
+  }
+
+  @Test
+  void a_pool_that_leaks_is_emptied_also_by_tests_in_a_service() throws IOException {
+    tests = List.of("--on=docker", "--set=tests=tests: FRONT=front:8000 bash /test.sh");
+    store =
+        "}\n  tests: {image: 'debian:bookworm-slim', volumes: ['%s/call-test.sh:/test.sh:ro'], init: true, command: [sleep, infinity]"
+            .formatted(PLANTED);
+
+    assertEnds(
+        search("leaks", "--seeds=1"),
+        1,
+        "FAILED  front does not recover after a call from front to store fails",
+        "5 times");
+  }
+
+  @Test
+  void a_request_that_must_not_be_repeated_is_not_blamed_on_the_fault() throws IOException {
+    assertEnds(search("limits", "--seeds=1"), 0, "cannot be repeated, even without a fault");
+  }
+
+  @Test
+  void a_crash_is_one_warning_which_only_strict_makes_a_failure() throws IOException {
+    Result result = search("crashes", "--seeds=3");
+
+    assertEnds(result, 0, "result: no failure, 1 warning", "fatal: the store is gone");
+    assertThat(result.out()).containsOnlyOnce("WARNING  front crashes when a call to store fails");
+    Path scenario = scenarioIn("warnings");
+    assertEnds(run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
+    assertEnds(search("crashes", "--seeds=1", "--strict"), 1, "FAILED  front crashes");
+    assertEnds(search("crashes", "--seeds=1", "--known=" + scenario.getParent()), 0, "nothing new");
+  }
+
+  @Test
+  void a_missing_time_out_is_a_warning() throws IOException {
+    assertEnds(search("waits"), 0, "WARNING  front waits for store without a time-out");
+  }
+
+  @Test
+  void an_item_that_a_broken_call_loses_is_a_failure() throws IOException {
+    String write =
+        "exec 3<>/dev/tcp/127.0.0.1/%s; printf 'PUT /notes/%%s HTTP/1.1\\r\\nContent-Length: 1\\r\\n\\r\\nx' $ID >&3; grep -q ' 200 ' <&3";
+    Path script = Files.writeString(folder.resolve("write.sh"), write.formatted(port));
+
+    assertEnds(
+        search("planted", "--seeds=1", "--set=write=bash " + script, "--set=list=store: ls /data"),
+        1,
+        "FAILED  accepted work is lost after a call from front to store fails");
+  }
+
+  @Test
+  void tests_that_cause_no_call_get_one_line() throws IOException {
+    Result result =
+        searchWith(
+            perl(
+                """
+                $s = IO::Socket::INET->new(LocalPort => 8000, Listen => 9, ReuseAddr => 1);
+                while ($c = $s->accept) { sysread $c, $_, 999; print $c "HTTP/1.1 200 OK\\r\\n\\r\\n"; close $c }"""));
+
+    assertEnds(result, 2, "no call is broken, since the tests cause none");
+  }
+
+  @Test
+  void ten_thousand_calls_and_a_gigabyte_are_bounded_and_the_server_sees_its_caller()
+      throws IOException {
+    store =
+        "command: "
+            + perl(
+                """
+                $s = IO::Socket::INET->new(LocalPort => 8080, Listen => 9, ReuseAddr => 1); $SIG{PIPE} = "IGNORE";
+                while ($c = $s->accept) { while (<$c>) {
+                if (/^GET/) { print $c $c->peerhost, "\\n" } else { print $c "x" x 1e6 for 1 .. 1000; last } } close $c }""");
+    String front =
+        perl(
+            """
+            $s = IO::Socket::INET->new(LocalPort => 8000, Listen => 9, ReuseAddr => 1); $SIG{PIPE} = "IGNORE";
+            while ($c = $s->accept) { sysread $c, $line, 999; $n = 0; $ok = $d = IO::Socket::INET->new("store:8080");
+            if ($ok && $line =~ /^PUT/) { $ok &&= print($d "GET\\n") && <$d> eq $d->sockhost . "\\n" for 1 .. 10000 }
+            elsif ($ok) { print $d "SCAN\\n"; $n += $r while $r = sysread $d, $_, 1e6; $ok = $n == 1e9 }
+            undef $d; print $c "HTTP/1.1 ", $ok ? 200 : 502, " OK\\r\\n\\r\\n"; close $c }""");
+    Path patient =
+        Files.writeString(
+            folder.resolve("test.sh"),
+            Files.readString(PLANTED.resolve("call-test.sh")).replace("-rt 5", "-r"));
+    tests = List.of("--", "env", "FRONT=127.0.0.1:" + port, "bash", patient.toString());
+
+    assertEnds(searchWith(front, "--seeds=1"), 0, "only the first 2,000 calls", "1 broken");
+  }
+}

@@ -1,0 +1,58 @@
+package dev.ordeal.harness.recovery.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.report.secret.Secrets;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class CallNamesTests {
+  private final CallNames names = new CallNames();
+
+  private String name(String bytes) {
+    return names.of(Traffic.bytes(bytes));
+  }
+
+  @Test
+  void a_call_is_named_by_its_verb_and_its_table() {
+    assertThat(name("Q\0\0\0\13commit\0")).isEqualTo("COMMIT");
+    assertThat(name("Q\0\0\0Ainsert into notes values ('a')\0")).isEqualTo("INSERT notes");
+    assertThat(name("P\0\0\0'S_1\0SELECT a, b FROM \"public\".\"_User\" WHERE"))
+        .isEqualTo("SELECT _User");
+    assertThat(name("-\0\0\0\3UPDATE /* Page::save */ `page` SET a=1")).isEqualTo("UPDATE page");
+    assertThat(name("*3\r\n$7\r\nhincrby\r\n$6\r\nvisits\r\n")).isEqualTo("HINCRBY");
+    assertThat(name("\27\3\3\0\40 get from")).isEmpty();
+  }
+
+  @Test
+  void a_path_keeps_only_the_plain_parts_that_the_first_run_had() {
+    Secrets.remember("opensesame");
+    name("GET /api/v1/notes/apple/opensesame/xWMyZaYEGZ/17 HTTP/1.1");
+    names.endLearning();
+
+    assertThat(name("GET /api/v1/notes/pear/opensesame/xWMyZaYEGZ/17?a=b HTTP/1.1"))
+        .isEqualTo("GET /api/v1/notes/*/*/*/*");
+  }
+
+  @Test
+  void no_value_becomes_part_of_a_name() {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int i = 0; i < 200; i++) {
+      String value =
+          random.ints(12, 'a', 'z' + 1).mapToObj(Character::toString).collect(Collectors.joining());
+      for (String call :
+          List.of(
+              "*2\r\n$4\r\nAUTH\r\n$12\r\n%s\r\n",
+              "p\0\0\0\21%s\0",
+              "Q\0\0\0\40select 'from %s'\0",
+              "Q\0\0\0\40insert into notes values ('%s')\0",
+              "set %s 0 0 1\r\n",
+              "POST /notes?key=%1$s HTTP/1.1\r\nX-Key: %1$s\r\n\r\n%1$s",
+              "GET http://user:%s@store/notes HTTP/1.1\r\n")) {
+        assertThat(name(call.formatted(value))).doesNotContainIgnoringCase(value);
+      }
+    }
+  }
+}
