@@ -102,7 +102,7 @@
 @if(!search.calls().isEmpty())
     @template.calls(table = new dev.ordeal.report.search.CallTable(search.calls()))
 @endif
-@if(search.tried().trials() > 1 && search.recovery().isEmpty())
+@if(search.tried().trials() > 1 && search.recovery().isEmpty() && search.calls().isEmpty())
     <section id="behaviour">
     <h2>New behaviour over time</h2>
     <p>${page.advice()}</p>

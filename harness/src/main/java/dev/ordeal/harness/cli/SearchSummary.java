@@ -86,7 +86,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
           : "the time ran out before the trials were double-checked";
     }
     if (search().lacksVerdicts()) {
-      return "most trials had no verdict";
+      return search().tried().trials() == 0
+          ? "no fault was injected"
+          : "most trials had no verdict";
     }
     if (lacksCells()) {
       return "not every service has had the main faults";
@@ -160,7 +162,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
 
   /** A recovery table needs only a trial for each cell. */
   private boolean isTooShort() {
-    return search().recovery().isEmpty() && ended.trials().isTooShort();
+    return search().recovery().isEmpty()
+        && search().calls().isEmpty()
+        && ended.trials().isTooShort();
   }
 
   private List<FailureEntry> failures() {

@@ -165,6 +165,8 @@ class DockerCallsTests {
 
   @Test
   void a_crash_is_one_warning_which_only_strict_makes_a_failure() throws IOException {
+    recoveryLimit = "1m";
+
     Result result = search("crashes", "--seeds=3");
 
     assertEnds(result, 0, "result: no failure, 1 warning", "fatal: the store is gone");

@@ -40,6 +40,9 @@ public interface CallTaps {
 
   /** Follows one call. It is called in other threads. */
   interface Observer {
+    /**
+     * Hears a part of a recorded call, or without bytes that more is sent while a reply is held.
+     */
     default void sent(byte[] bytes) {}
 
     /** Hears a part of a recorded reply. Of any other, it hears without bytes that it has begun. */

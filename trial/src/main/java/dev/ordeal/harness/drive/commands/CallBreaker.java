@@ -243,6 +243,7 @@ final class CallBreaker {
     } else if (runs + resends == 1) {
       then.accept(result);
     } else {
+      recorder.attach();
       repeatWithoutFault(
           2 * resends,
           runs,

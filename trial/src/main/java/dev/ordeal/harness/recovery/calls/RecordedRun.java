@@ -186,9 +186,10 @@ public final class RecordedRun implements CallTaps.Listener {
 
   /** Returns whether the caller of a call has made a later one to the same dependency. */
   public synchronized boolean hasCallAfter(SeenCall call) {
-    return calls.stream()
-        .skip(calls.indexOf(call) + 1L)
-        .anyMatch(each -> each.inRun().pair().equals(call.inRun().pair()));
+    return call.isFollowed()
+        || calls.stream()
+            .skip(calls.indexOf(call) + 1L)
+            .anyMatch(each -> each.inRun().pair().equals(call.inRun().pair()));
   }
 
   /** Returns whether a caller has opened fewer connections than it had requests to serve. */

@@ -13,6 +13,7 @@ public final class SeenCall implements CallTaps.Observer {
   private volatile Runnable whenAnswered = () -> {};
   private volatile boolean isAnswered;
   private volatile boolean isGivenUp;
+  private volatile boolean isFollowed;
 
   SeenCall(Call inRun, Optional<Call> inRequest, Optional<Exchange> exchange, int size) {
     this.inRun = inRun;
@@ -55,6 +56,16 @@ public final class SeenCall implements CallTaps.Observer {
   /** Returns whether its caller has closed the connection while its reply was held. */
   public boolean isGivenUp() {
     return isGivenUp;
+  }
+
+  /** Returns whether its caller has sent more on the connection while its reply was held. */
+  boolean isFollowed() {
+    return isFollowed;
+  }
+
+  @Override
+  public void sent(byte[] bytes) {
+    isFollowed = true;
   }
 
   void whenAnswered(Runnable action) {

@@ -68,7 +68,7 @@ public final class CallTrials {
     waiting.forEach(step -> attempts.put(step, new Attempt(step.way(), State.LEFT_OUT, "")));
     if (!waiting.isEmpty()) {
       listener.say(
-          "the tests cause %s between services; there are %s to break them"
+          "the tests cause %s between services, to be broken in %s"
               .formatted(
                   Phrases.count(entries.size(), "call"), Phrases.count(waiting.size(), "way")));
     }

@@ -9,7 +9,7 @@
 #   ready
 #   call ID ADDRESS PORT first|later DATA
 #                               a call of a connection begins, and waits for one of the five decisions below
-#   sent ID DATA                the bytes of a recorded call
+#   sent ID DATA                the bytes of a recorded call; none for what is sent while a reply is held
 #   answer ID DATA              the bytes of a recorded reply; of any other only that it has begun
 #   closed ID caller|server     an end has closed the connection of a recorded or held call
 #   synced
@@ -134,8 +134,11 @@ sub from_client {
     $it->{client_awaits} = $acknowledged;
     $data = new_data($it, 'client_sent', $sequence, $data);
     return $ACCEPT if $data eq '';
-    # What a client sends while a reply is held is no new call: it still waits.
-    $it->{decision} = begin_call($it, $data) unless $it->{is_asking} || $it->{held};
+    if ($it->{held}) {
+        print "sent $it->{id} \n";
+        return $ACCEPT;
+    }
+    $it->{decision} = begin_call($it, $data) unless $it->{is_asking};
     if ($it->{decision} eq 'reset') {
         $it->{server_awaits} = $sequence;
         return reset_both($it);
