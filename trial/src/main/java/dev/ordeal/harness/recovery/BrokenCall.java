@@ -17,6 +17,7 @@ import java.util.Optional;
  *
  * @param hits how often it was broken
  * @param position such as {@code call 14 of 14}
+ * @param isByPosition whether it did not come by its name, so that the call in its place was broken
  * @param request says what its request got
  * @param waitedWithoutLimit whether its caller still waited for a held reply after {@link #HOLD}
  */
@@ -24,6 +25,7 @@ public record BrokenCall(
     WalkStep.BreakCall step,
     int hits,
     Optional<String> position,
+    boolean isByPosition,
     Optional<String> request,
     boolean testsPassed,
     boolean waitedWithoutLimit) {
@@ -35,7 +37,9 @@ public record BrokenCall(
     String which =
         call.name().isEmpty()
             ? position.orElse("call " + call.number())
-            : call.name() + position.map(", "::concat).orElse("");
+            : isByPosition
+                ? "call %s, where %s was before".formatted(step.position().getAsInt(), call.name())
+                : call.name() + position.map(", "::concat).orElse("");
     String fault =
         switch (step.way()) {
           case DROP_CALL -> "the connection from %s to %s was reset at %s";

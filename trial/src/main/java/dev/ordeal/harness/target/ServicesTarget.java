@@ -53,6 +53,14 @@ public interface ServicesTarget extends JoiningTarget {
         .orElse(List.of());
   }
 
+  /** Returns the nodes of one service. */
+  static List<String> nodesOf(Target target, String service) {
+    return servicesOf(target).stream()
+        .filter(each -> each.name().equals(service))
+        .flatMap(each -> each.nodes().stream())
+        .toList();
+  }
+
   /** Returns these nodes, and after them those that Compose restarts with their services. */
   static List<String> withRestarted(Target target, List<String> nodes) {
     List<Service> all = servicesOf(target);

@@ -2,6 +2,7 @@ package dev.ordeal.harness.walk;
 
 import dev.ordeal.report.search.CallFault;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,7 +19,8 @@ final class CallLines {
       Pattern.compile(
           ("(?<fault>\\S+) +\"(?<name>[^\"]*)\"(?: +#(?<number>N))?"
                   + " +from +(?<caller>[^\\s,]+) +to +(?<dependency>[^\\s,]+)"
-                  + "(?: +in +\"(?<request>[^\"]*)\"(?: +#(?<place>N))?)?"
+                  + "(?: +in +\"(?<request>[^\"]*)\"(?: +#(?<place>N))?"
+                  + "(?:, +or +call +(?<position>N))?)?"
                   + "(?:, +in +(?<runs>N) +runs)?(?:, +resent +(?<resends>N) +times)?")
               .replace("N)", COUNT + ")"));
 
@@ -26,7 +28,7 @@ final class CallLines {
 
   static String of(WalkStep.BreakCall step) {
     Call call = step.call();
-    return "%s \"%s\" #%s from %s to %s%s%s%s"
+    return "%s \"%s\" #%s from %s to %s%s%s%s%s"
         .formatted(
             step.way().word(),
             call.name(),
@@ -36,6 +38,7 @@ final class CallLines {
             call.request()
                 .map(each -> " in \"%s\" #%s".formatted(each.name(), each.number()))
                 .orElse(""),
+            step.position().isEmpty() ? "" : ", or call " + step.position().getAsInt(),
             step.runs() == 1 ? "" : ", in " + step.runs() + " runs",
             step.resends() == 0 ? "" : ", resent " + step.resends() + " times");
   }
@@ -63,6 +66,7 @@ final class CallLines {
             form.group("dependency"),
             form.group("name"),
             count(form, "number").orElse(1)),
+        count(form, "position").map(OptionalInt::of).orElse(OptionalInt.empty()),
         count(form, "runs").orElse(1),
         count(form, "resends").orElse(0));
   }

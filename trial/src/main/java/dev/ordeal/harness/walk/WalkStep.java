@@ -9,6 +9,7 @@ import dev.ordeal.report.search.CallFault;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** One step of a walk. It begins when the step before it has ended. */
@@ -221,9 +222,13 @@ public sealed interface WalkStep {
   /**
    * Runs the tests, and breaks one of their calls in each run.
    *
+   * @param position the place of the call among all of its request. If the call does not come by
+   *     its name, the next run breaks the one there, since a prepared statement has its words only
+   *     once
    * @param resends how often the call's request is then sent again, into the same fault
    */
-  record BreakCall(CallFault way, Call call, int runs, int resends) implements OfCalls {
+  record BreakCall(CallFault way, Call call, OptionalInt position, int runs, int resends)
+      implements OfCalls {
     /** The name of its fault in a history. */
     public static final String FAMILY = "broken-call";
   }

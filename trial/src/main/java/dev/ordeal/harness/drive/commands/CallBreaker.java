@@ -13,12 +13,14 @@ import dev.ordeal.harness.recovery.calls.MissedEffect;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.recovery.calls.RecordedRun.Fault;
 import dev.ordeal.harness.recovery.calls.RecordedRun.Hit;
+import dev.ordeal.harness.recovery.calls.SeenCall;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.report.search.CallFault;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Takes a step that breaks a call, and afterwards adds what it has seen to the stack's recovery.
@@ -50,6 +52,7 @@ final class CallBreaker {
   private Optional<RunRecorder.Ended> broken = Optional.empty();
 
   private Optional<MissedEffect> missed = Optional.empty();
+  private boolean isByPosition;
   private boolean waitedWithoutLimit;
   private int hits;
   private int runs;
@@ -78,13 +81,17 @@ final class CallBreaker {
   }
 
   void begin(Runnable then) {
-    run(effectLimit.isZero() && step.runs() == 1 ? 1 : MISSES + 1, () -> afterRuns(then));
+    run(effectLimit.isZero() ? MISSES : 2 * MISSES, () -> afterRuns(then));
   }
 
   private void run(int tries, Runnable then) {
     runs++;
+    Predicate<SeenCall> target =
+        isByPosition
+            ? call -> call.standsFor(step.call(), step.position().getAsInt())
+            : call -> call.is(step.call());
     recorder.run(
-        Optional.of(new Fault(step.way(), call -> call.is(step.call()))),
+        Optional.of(new Fault(step.way(), target)),
         Urgency.HIGH,
         ended -> {
           recorder.flush();
@@ -101,6 +108,8 @@ final class CallBreaker {
           if (hit.isPresent()) {
             hits++;
             broken = broken.or(() -> Optional.of(ended));
+          } else {
+            isByPosition = !isByPosition && step.position().isPresent();
           }
           if (hit.isPresent() && step.way() == CallFault.HOLD_REPLY) {
             hold(ended.run(), hit.get(), next);
@@ -215,6 +224,7 @@ final class CallBreaker {
         step,
         hits,
         map.positionOf(step.call()),
+        hit().filter(each -> !each.call().is(step.call())).isPresent(),
         request()
             .filter(any -> step.way() != CallFault.HOLD_REPLY)
             .or(() -> missed.map(MissedEffect::write))
@@ -240,7 +250,7 @@ final class CallBreaker {
     } else if (!rule.wasRepaired()) {
       then.accept(
           unclear("The tests may stumble over what their interrupted run has left.", result));
-    } else if (runs + resends == 1) {
+    } else if (hits == 1 && resends == 0) {
       then.accept(result);
     } else {
       recorder.attach();

@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 /**
  * Runs a stack's ordinary tests and restarts its services, as the {@link Rule}s of recovery ask.
  */
-final class RecoveryCheck implements OwnTests {
+final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   private static final long GLANCE_NANOS = 200_000_000L;
 
   private final TestSuite suite;
@@ -57,7 +57,6 @@ final class RecoveryCheck implements OwnTests {
   private long waitedAtStartNanos;
 
   private long lateNanos;
-  private boolean isSuspected;
   private boolean isOver;
 
   /** Whether the tests passed at the end of the last recovery, if only after a restart. */
@@ -289,7 +288,6 @@ final class RecoveryCheck implements OwnTests {
   }
 
   private void awaitRecovery(Patience patience, Consumer<RecoveryResult> then) {
-    isSuspected = false;
     tests.whenIdle(
         () -> {
           RecoveryRule rule = recovery(patience);
@@ -486,7 +484,8 @@ final class RecoveryCheck implements OwnTests {
     return ServicesTarget.servicesOf(trial.target());
   }
 
-  private List<WalkStep> newSteps() {
+  @Override
+  public List<WalkStep> newSteps() {
     return driver.taken().stream().skip(soundSteps).toList();
   }
 
@@ -508,6 +507,11 @@ final class RecoveryCheck implements OwnTests {
   }
 
   private void follow(Rule rule, Urgency urgency, Consumer<RecoveryResult> then) {
+    new RuleFollower(trial, driver, listener, evidence, this, rule).follow(urgency, then);
+  }
+
+  @Override
+  public void observe(Urgency urgency, Consumer<Observation> then) {
     tests.run(
         runLimit(),
         urgency,
@@ -523,59 +527,8 @@ final class RecoveryCheck implements OwnTests {
           waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
           Observation seen = run.with(exits.look());
           calls.ifPresent(each -> each.checked(seen));
-          listener.observed(seen);
-          Rule.Next next = rule.after(seen);
-          evidence.observed(rule, seen, next);
-          if (rule instanceof RecoveryRule recovery) {
-            tellOf(recovery);
-          }
-          if (next instanceof Rule.Done done) {
-            then.accept(done.result());
-          } else {
-            Urgency ofNext = urgencyAfter(rule, seen);
-            carryOut(next, () -> follow(rule, ofNext, then));
-          }
+          then.accept(seen);
         });
-  }
-
-  /** The run after one that has failed may be the one that gives a cell its time. */
-  private static Urgency urgencyAfter(Rule rule, Observation run) {
-    if (rule instanceof RecoveryRule recovery && !run.isGood()) {
-      return recovery.isWaitingLong() ? Urgency.LOW : Urgency.HIGH;
-    }
-    return Urgency.USUAL;
-  }
-
-  private void tellOf(RecoveryRule rule) {
-    if (!isSuspected && !listener.equals(RecoveryListener.NONE)) {
-      Optional<List<String>> suspicion = rule.suspicion(evidence::logs);
-      isSuspected = suspicion.isPresent();
-      suspicion.ifPresent(listener::suspected);
-    }
-    rule.stuckService().ifPresent(listener::foundStuck);
-  }
-
-  private void carryOut(Rule.Next next, Runnable then) {
-    if (next instanceof Rule.RunAt run) {
-      trial.scheduler().schedule(Math.max(now(), run.nanos()), then);
-    } else if (next instanceof Rule.Restart restart) {
-      List<String> nodes =
-          services().stream()
-              .filter(each -> each.name().equals(restart.service()))
-              .flatMap(each -> each.nodes().stream())
-              .toList();
-      driver.take(
-          List.of(new WalkStep.Out(WalkStep.Way.KILL, nodes), new WalkStep.Back(nodes)), then);
-    } else {
-      // A trigger counts from the start of the trial, so it would not come again.
-      driver.take(
-          newSteps().stream()
-              .filter(step -> !(step instanceof WalkStep.FailSuite))
-              .filter(step -> !(step instanceof WalkStep.AwaitSuite))
-              .map(WalkStep::action)
-              .toList(),
-          then);
-    }
   }
 
   private RecoveryResult tell(RecoveryResult plain) {

@@ -295,11 +295,7 @@ public final class Walker implements Walk.Position {
   }
 
   private void breakCall(WalkStep.BreakCall step, StepRunner tests, Runnable then) {
-    List<String> nodes =
-        ServicesTarget.servicesOf(trial.target()).stream()
-            .filter(each -> each.name().equals(step.call().dependency()))
-            .flatMap(each -> each.nodes().stream())
-            .toList();
+    List<String> nodes = ServicesTarget.nodesOf(trial.target(), step.call().dependency());
     tests.take(
         new WalkStep.LearnCalls(),
         () ->

@@ -5,6 +5,7 @@ import dev.ordeal.harness.walk.Call;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import dev.ordeal.report.search.CallFault;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,11 +33,11 @@ public final class CallOrder {
     LITTLE_NEWS
   }
 
-  private record Lane(Rank rank, Call.Pair pair) {}
+  private record Lane(Rank rank, Call.Pair pair, Optional<String> request) {}
 
   private record Role(Kind kind, Call.Pair pair) {}
 
-  /** A fault, and its place among those of its rank and pair, so that the pairs take turns. */
+  /** A fault, and its place in its lane, so that the pairs and the requests take turns. */
   private record Ranked(BreakCall step, Rank rank, int place) {}
 
   private final CallMap map;
@@ -63,13 +65,13 @@ public final class CallOrder {
             order.ranked.stream()
                 .sorted(Comparator.comparing(Ranked::rank).thenComparing(Ranked::place))
                 .map(Ranked::step),
-            toHold(map).stream().map(call -> new BreakCall(CallFault.HOLD_REPLY, call, 1, 0)))
+            toHold(map).stream().map(entry -> step(CallFault.HOLD_REPLY, entry, 0)))
         .toList();
   }
 
   /** Returns the same fault for a request that cannot be sent again: the tests repeat it. */
   public static BreakCall inRuns(BreakCall step) {
-    return new BreakCall(step.way(), step.call(), REPEATS, 0);
+    return new BreakCall(step.way(), step.call(), step.position(), REPEATS, 0);
   }
 
   /**
@@ -79,36 +81,48 @@ public final class CallOrder {
   private void add(CallMap.Entry entry) {
     Call call = entry.call();
     Kind kind = kindOf(entry);
-    boolean isNew =
+    int number = call.name().isEmpty() ? call.number() : 1;
+    boolean hasNewName =
         seenNames.add(
-            new Call(
-                Optional.empty(),
-                call.caller(),
-                call.dependency(),
-                call.name(),
-                call.name().isEmpty() ? call.number() : 1));
+            new Call(Optional.empty(), call.caller(), call.dependency(), call.name(), number));
+    boolean isPooled = map.pooled().contains(call.pair());
+    // Without a pool, the calls that have no name are mostly the same handshake in each request.
+    boolean isNew =
+        hasNewName
+            || (call.name().isEmpty()
+                && isPooled
+                && call.request().filter(each -> each.number() == 1).isPresent());
     boolean isRepeated =
         entry.hasReply()
-            && (seenRoles.add(new Role(kind, call.pair()))
-                || (isNew && map.pooled().contains(call.pair())));
+            && (seenRoles.add(new Role(kind, call.pair())) || (hasNewName && isPooled));
     Rank rank = entry.hasReply() ? rank(kind, isNew, call) : Rank.LITTLE_NEWS;
-    add(new BreakCall(CallFault.DROP_CALL, call, 1, isRepeated ? REPEATS : 0), rank);
+    add(step(CallFault.DROP_CALL, entry, isRepeated ? REPEATS : 0), rank);
     if (entry.hasReply()) {
       add(
-          new BreakCall(CallFault.DROP_REPLY, call, 1, 0),
+          step(CallFault.DROP_REPLY, entry, 0),
           kind == Kind.OTHER || kind == Kind.BEGIN ? Rank.LITTLE_NEWS : rank);
     }
   }
 
+  private static BreakCall step(CallFault way, CallMap.Entry entry, int resends) {
+    OptionalInt position =
+        entry.call().request().isPresent() ? OptionalInt.of(entry.position()) : OptionalInt.empty();
+    return new BreakCall(way, entry.call(), position, 1, resends);
+  }
+
   private void add(BreakCall step, Rank rank) {
-    ranked.add(
-        new Ranked(step, rank, places.merge(new Lane(rank, step.call().pair()), 1, Integer::sum)));
+    Lane lane = new Lane(rank, step.call().pair(), step.call().request().map(Call.Request::name));
+    ranked.add(new Ranked(step, rank, places.merge(lane, 1, Integer::sum)));
   }
 
   /** An encrypted commit is likely to be among the last calls of a request that writes. */
   private Kind kindOf(CallMap.Entry entry) {
-    if (named.contains(entry.call().pair()) || !isInWrite(entry.call())) {
-      return Kind.of(entry.call().name());
+    Call call = entry.call();
+    if (!call.name().isEmpty() || !isInWrite(call)) {
+      return Kind.of(call.name());
+    }
+    if (named.contains(call.pair())) {
+      return map.pooled().contains(call.pair()) ? Kind.WRITE : Kind.OTHER;
     }
     return entry.position() >= entry.calls() - 1 ? Kind.COMMIT : Kind.WRITE;
   }
@@ -128,8 +142,8 @@ public final class CallOrder {
   }
 
   /** A handshake, which has no name, often has a time-out when the calls after it have none. */
-  private static List<Call> toHold(CallMap map) {
-    Map<Call.Pair, Call> chosen = new LinkedHashMap<>();
+  private static Collection<CallMap.Entry> toHold(CallMap map) {
+    Map<Call.Pair, CallMap.Entry> chosen = new LinkedHashMap<>();
     Comparator<Call> fitness =
         Comparator.comparing((Call call) -> call.request().isPresent())
             .thenComparing(call -> !call.name().isEmpty());
@@ -137,13 +151,13 @@ public final class CallOrder {
       if (entry.hasReply()) {
         chosen.merge(
             entry.call().pair(),
-            entry.call(),
+            entry,
             (earlier, later) -> {
-              int order = fitness.compare(later, earlier);
-              return order > 0 || (order == 0 && later.name().isEmpty()) ? later : earlier;
+              int order = fitness.compare(later.call(), earlier.call());
+              return order > 0 || (order == 0 && later.call().name().isEmpty()) ? later : earlier;
             });
       }
     }
-    return List.copyOf(chosen.values());
+    return chosen.values();
   }
 }

@@ -43,6 +43,7 @@ public final class RecordedRun implements CallTaps.Listener {
   private final IdentityHashMap<Exchange, CallTaps.Handle> handles = new IdentityHashMap<>();
   private final Map<String, Integer> requestCounts = new HashMap<>();
   private final Map<Call, Integer> callCounts = new HashMap<>();
+  private final Map<Optional<Call.Request>, Integer> positions = new HashMap<>();
   private final Map<Call.Pair, Integer> connections = new HashMap<>();
 
   /** The calls that wait for {@link #release}. */
@@ -104,6 +105,7 @@ public final class RecordedRun implements CallTaps.Listener {
             next(Optional.empty(), caller, handle.service(), name),
             exchange.map(each -> next(Optional.of(each.request()), caller, handle.service(), name)),
             exchange,
+            positions.merge(exchange.map(Exchange::request), 1, Integer::sum),
             beginning.length);
     calls.add(call);
     if (handle.isFirst()) {

@@ -9,13 +9,19 @@ public final class SeenCall implements CallTaps.Observer {
   private final Call inRun;
   private final Optional<Call> inRequest;
   private final Optional<Exchange> exchange;
+
+  /** Its place among all calls of its request, from 1. */
+  private final int position;
+
   private final int size;
   private volatile Runnable whenAnswered = () -> {};
   private volatile boolean isAnswered;
   private volatile boolean isGivenUp;
   private volatile boolean isFollowed;
 
-  SeenCall(Call inRun, Optional<Call> inRequest, Optional<Exchange> exchange, int size) {
+  SeenCall(
+      Call inRun, Optional<Call> inRequest, Optional<Exchange> exchange, int position, int size) {
+    this.position = position;
     this.inRun = inRun;
     this.inRequest = inRequest;
     this.exchange = exchange;
@@ -37,6 +43,14 @@ public final class SeenCall implements CallTaps.Observer {
 
   public boolean is(Call call) {
     return inRun.equals(call) || inRequest.equals(Optional.of(call));
+  }
+
+  /** Returns whether it is where another call was, and differs only in that one has no name. */
+  public boolean standsFor(Call call, int place) {
+    return position == place
+        && inRun.pair().equals(call.pair())
+        && inRequest.flatMap(Call::request).equals(call.request())
+        && (inRun.name().isEmpty() || call.name().isEmpty());
   }
 
   /**

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -140,7 +141,8 @@ public final class DockerCells {
   }
 
   private static int hash(BreakCall step) {
-    return StepText.of(new BreakCall(step.way(), step.call(), 1, 0)).hashCode();
+    return StepText.of(new BreakCall(step.way(), step.call(), OptionalInt.empty(), 1, 0))
+        .hashCode();
   }
 
   /** Returns the services that get faults. */

@@ -69,6 +69,19 @@ class CallMapTests {
   }
 
   @Test
+  void a_statement_that_has_been_prepared_meanwhile_is_found_by_its_place() {
+    WalkStep.BreakCall step =
+        CallOrder.of(learned(tests -> tests.exchange("POST /a", 200, "", "ping", "insert into a")))
+            .get(0);
+
+    RecordedRun later = run(tests -> tests.exchange("POST /a", 200, "", "ping", "B S_1", "B S_2"));
+
+    assertThat(later.calls())
+        .extracting(call -> call.standsFor(step.call(), step.position().getAsInt()))
+        .containsExactly(false, true, false);
+  }
+
+  @Test
   void commits_come_first_then_unlike_calls_and_each_line_reads_back() {
     List<WalkStep.BreakCall> order =
         CallOrder.of(
