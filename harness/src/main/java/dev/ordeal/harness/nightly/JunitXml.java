@@ -248,7 +248,7 @@ public final class JunitXml {
                 new Case(
                     call.title() + ": " + attempt.fault().heading(),
                     switch (attempt.state()) {
-                      case HONEST_ERROR, HANDLED, WARNING -> Optional.empty();
+                      case RECOVERED, HANDLED, WARNING -> Optional.empty();
                       case LEFT_OUT, NOT_MET, NOT_CONFIRMED, UNCLEAR -> Optional.of("skipped");
                       case SUSPECTED -> Optional.of("error");
                       case FAILED -> Optional.of(failedOrKnown(search));

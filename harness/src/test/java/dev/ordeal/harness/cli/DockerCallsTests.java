@@ -107,7 +107,7 @@ class DockerCallsTests {
             "PUT /notes/*, call 1: front to store, PUT /*",
             "GET /notes/*, call 1: front to store, GET /*");
     assertThat(record().calls().stream().flatMap(row -> row.attempts().stream()))
-        .allMatch(attempt -> attempt.state() == CallRow.State.HONEST_ERROR);
+        .allMatch(attempt -> attempt.state() == CallRow.State.RECOVERED);
   }
 
   @Test

@@ -28,7 +28,7 @@ public record CallRow(
     /** The call did not come in the run that was to break it. */
     NOT_MET,
     /** The tests failed once, and passed again. */
-    HONEST_ERROR,
+    RECOVERED,
     /** The tests passed in spite of the fault. */
     HANDLED,
     /** It failed once, and not on a fresh copy. */
@@ -55,7 +55,7 @@ public record CallRow(
     public String tone() {
       return switch (state) {
         case LEFT_OUT, NOT_MET -> "plain";
-        case HONEST_ERROR, HANDLED -> "good";
+        case RECOVERED, HANDLED -> "good";
         case NOT_CONFIRMED, UNCLEAR, WARNING, SUSPECTED -> "doubtful";
         case FAILED -> "bad";
       };

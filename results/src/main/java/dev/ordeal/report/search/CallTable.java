@@ -77,7 +77,7 @@ public record CallTable(List<CallRow> rows) {
         + ": "
         + (found.isEmpty() ? "no failure" : String.join(", ", found))
         + (leftOut == 0 ? "" : "; " + leftOut + " left out")
-        + (notMet == 0 ? "" : "; " + notMet + " did not come when they were to be broken");
+        + (notMet == 0 ? "" : "; " + notMet + " for which the call did not come");
   }
 
   private void addCount(List<String> parts, State state, String noun) {

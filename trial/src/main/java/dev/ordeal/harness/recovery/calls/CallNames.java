@@ -72,7 +72,8 @@ public final class CallNames {
 
   /** Ids and tokens have digits or many capitals. */
   private static final Pattern PLAIN_SEGMENT =
-      Pattern.compile("v?\\d\\.\\d|v\\d|[a-zA-Z_.$][a-z_.-]{0,24}+(?:[A-Z][a-z_.-]{2,16}+){0,3}+");
+      Pattern.compile(
+          "v?\\d\\.\\d|v\\d|[A-Z]{2,6}|[a-zA-Z_.$][a-z_.-]{0,24}+(?:[A-Z][a-z_.-]{2,16}+){0,3}+");
 
   private final Set<String> segments = new HashSet<>();
   private boolean isLearning = true;

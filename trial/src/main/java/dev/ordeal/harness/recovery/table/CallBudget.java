@@ -4,7 +4,6 @@ import dev.ordeal.harness.recovery.Baseline;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalLong;
 
 /** Limits the time in which a search without a time limit breaks calls. */
 final class CallBudget {
@@ -17,24 +16,24 @@ final class CallBudget {
   private static final Duration OF_HOLDS = OF_DROPS.plusMinutes(2);
 
   private final CallTrials calls;
-  private OptionalLong beganNanos = OptionalLong.empty();
+  private Duration spent = Duration.ZERO;
+  private long lastNanos = System.nanoTime();
 
   CallBudget(CallTrials calls) {
     this.calls = calls;
   }
 
-  void begin() {
-    beganNanos = OptionalLong.of(System.nanoTime());
-  }
-
-  private Duration spent() {
+  /**
+   * Counts the time since the last call, and ends the first looks once it is used up.
+   *
+   * @param isLooking false while no copy breaks calls, as when it has made room for a repeat
+   */
+  void apply(boolean isLooking) {
     long now = System.nanoTime();
-    return Duration.ofNanos(now - beganNanos.orElse(now));
-  }
-
-  void apply() {
-    if (spent().compareTo(OF_DROPS) > 0) {
-      calls.takeNoMore(/* keepsHolds= */ spent().compareTo(OF_HOLDS) < 0);
+    spent = spent.plusNanos(isLooking ? now - lastNanos : 0);
+    lastNanos = now;
+    if (spent.compareTo(OF_DROPS) > 0) {
+      calls.takeNoMore(/* keepsHolds= */ spent.compareTo(OF_HOLDS) < 0);
     }
   }
 
@@ -42,6 +41,6 @@ final class CallBudget {
   Duration timeLeft(Baseline first) {
     Duration needed =
         Duration.ofNanos(2 * first.runNanos()).plusSeconds(1).multipliedBy(calls.left());
-    return Collections.min(List.of(needed, OF_DROPS.minus(spent())));
+    return Collections.min(List.of(needed, OF_DROPS.minus(spent)));
   }
 }

@@ -225,7 +225,7 @@ public final class CallTrials {
       }
       return;
     }
-    State passed = result.passedInFault() ? State.HANDLED : State.HONEST_ERROR;
+    State passed = result.passedInFault() ? State.HANDLED : State.RECOVERED;
     attempts.put(step, new Attempt(step.way(), hits == 0 ? State.NOT_MET : passed, ""));
     if (hits == 1 && step.resends() > 0 && takesMore) {
       waiting.add(CallOrder.inRuns(step));

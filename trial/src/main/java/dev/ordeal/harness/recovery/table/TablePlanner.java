@@ -163,6 +163,10 @@ public final class TablePlanner {
     return cells.open().findAny().isEmpty() && cells.waiting().findAny().isEmpty();
   }
 
+  boolean takesFirstLooks() {
+    return runs(TablePlanner::isFirstLook);
+  }
+
   private boolean needsBreaker() {
     return calls.nextLook().isPresent()
         && breaker.filter(each -> each.state() != Copy.State.ENDING).isEmpty();

@@ -184,7 +184,7 @@ public final class TableRun {
       planner.cells().takeNoMore();
       planner.calls().takeNoMore(/* keepsHolds= */ false);
     } else if (!host.hasTimeLimit()) {
-      budget.apply();
+      budget.apply(planner.takesFirstLooks());
     }
   }
 
@@ -470,11 +470,7 @@ public final class TableRun {
 
     @Override
     public void learned(CallMap calls) {
-      change(
-          () -> {
-            planner.calls().learned(calls);
-            budget.begin();
-          });
+      change(() -> planner.calls().learned(calls));
     }
 
     @Override

@@ -11,14 +11,15 @@ final class Turns {
   /** A copy that is catching up on its runs asks again within this time, and should go first. */
   private static final long GRACE_NANOS = 300_000_000L;
 
-  /** After this long, a run of low urgency takes its place among the usual ones. */
+  /** After this long, a run takes its place among those of the next higher urgency. */
   private static final long LONGEST_WAIT_NANOS = 45_000_000_000L;
 
   private record Request(Copy copy, Urgency urgency, long sinceNanos, Runnable then) {
     Urgency urgencyAt(long nanos) {
-      return urgency == Urgency.LOW && nanos - sinceNanos > LONGEST_WAIT_NANOS
-          ? Urgency.USUAL
-          : urgency;
+      if (nanos - sinceNanos <= LONGEST_WAIT_NANOS) {
+        return urgency;
+      }
+      return urgency == Urgency.LOW ? Urgency.USUAL : Urgency.HIGH;
     }
   }
 

@@ -61,7 +61,7 @@ class TablePlannerTests {
 
   /** What a broken call does, and the state that all calls to its service must end in. */
   private enum CallEffect {
-    HONEST(CallRow.State.HONEST_ERROR),
+    HONEST(CallRow.State.RECOVERED),
     LOSES(CallRow.State.FAILED),
     LOSES_AFTER_OTHER_FAULTS(CallRow.State.NOT_CONFIRMED);
 
