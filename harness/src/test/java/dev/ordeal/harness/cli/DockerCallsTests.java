@@ -120,7 +120,9 @@ class DockerCallsTests {
         "GET /notes/* got 404",
         "error: PUT failed");
 
-    assertThat(page().resolve("junit.xml")).content().contains("never arrives\"", "<failure");
+    assertThat(page().resolve("junit.xml"))
+        .content(ISO_8859_1)
+        .contains("never arrives\"", "<failure");
     try (Stream<Path> files = Files.walk(folder.resolve("runs"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         assertThat(Files.readString(file, ISO_8859_1))

@@ -47,6 +47,20 @@ class TurnsTests {
   }
 
   @Test
+  void broken_calls_keep_the_turn_for_their_next_run_but_starve_no_cell() {
+    Copy calls = ask(Urgency.FOLLOWED, 0);
+    Copy cell = ask(Urgency.USUAL, 0);
+    turns.release(calls, SECOND);
+    Copy next = ask(Urgency.HIGH, 1);
+    assertThat(granted).containsExactly(calls, next);
+
+    ask(Urgency.HIGH, 59);
+    turns.release(next, 60 * SECOND);
+
+    assertThat(granted).endsWith(cell);
+  }
+
+  @Test
   void further_copies_get_no_turn_until_the_first_has_started() {
     turns.reserveFor(new Copy());
     Copy further = ask(Urgency.HIGH, 0);
