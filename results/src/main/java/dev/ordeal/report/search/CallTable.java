@@ -86,7 +86,7 @@ public record CallTable(List<CallRow> rows) {
     }
   }
 
-  /** Names what was seen and has not become a failure or a warning. */
+  /** Lists the findings that are suspected, unclear or not confirmed. */
   public List<String> remarks() {
     return Stream.of(State.SUSPECTED, State.UNCLEAR, State.NOT_CONFIRMED)
         .flatMap(this::attempts)

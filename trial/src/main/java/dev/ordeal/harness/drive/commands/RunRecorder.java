@@ -112,7 +112,7 @@ final class RunRecorder {
     present = Optional.empty();
   }
 
-  /** Lets the taps pass on all that they have seen so far. */
+  /** Waits until the taps have reported every call so far. */
   void flush() {
     taps.hearCalls(present.filter(run -> !run.isFull()).isPresent());
   }

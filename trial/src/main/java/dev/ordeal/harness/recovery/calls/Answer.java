@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * An HTTP answer, reduced to what can be compared with that of another run.
+ * The parts of an HTTP answer that can be compared between runs.
  *
  * @param tokens the words and numbers of its {@code Location} and its body
  * @param isWhole whether its length says that nothing is missing

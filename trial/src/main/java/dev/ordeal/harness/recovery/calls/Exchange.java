@@ -20,7 +20,7 @@ public final class Exchange implements CallTaps.Observer {
   private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
   private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
 
-  /** The services that work on it: the one that has got it, and all that those have called. */
+  /** The service that received the request, and each service that was called on its behalf. */
   private final Set<String> services = new HashSet<>();
 
   private boolean isWhole;
@@ -30,7 +30,7 @@ public final class Exchange implements CallTaps.Observer {
   /**
    * Begins one.
    *
-   * @param isRepeatable false for what must not be sent twice, or is no plain HTTP
+   * @param isRepeatable false if the request is not plain HTTP, or must not be sent twice
    * @param freeBytes what all exchanges of its run may still keep
    */
   Exchange(

@@ -175,7 +175,7 @@ public final class RecordedRun implements CallTaps.Listener {
     return new Call(request, caller, dependency, name, number);
   }
 
-  /** Ends what is held, detached or sent again. */
+  /** Releases a held reply, and ends the requests that were detached or sent again. */
   public synchronized void release() {
     hasAimed = true;
     held.forEach(CallTaps.Handle::end);
