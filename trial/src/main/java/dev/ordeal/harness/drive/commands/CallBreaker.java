@@ -52,6 +52,7 @@ final class CallBreaker {
   private Optional<RunRecorder.Ended> broken = Optional.empty();
 
   private Optional<MissedEffect> missed = Optional.empty();
+  private Urgency urgency = Urgency.HIGH;
   private boolean isByPosition;
   private boolean waitedWithoutLimit;
   private int hits;
@@ -80,7 +81,9 @@ final class CallBreaker {
     return hits;
   }
 
-  void begin(Runnable then) {
+  /** Takes the step, whose runs of the tests have this urgency. */
+  void begin(Urgency ofRuns, Runnable then) {
+    urgency = ofRuns;
     run(effectLimit.isZero() ? MISSES : 2 * MISSES, () -> afterRuns(then));
   }
 
@@ -92,7 +95,7 @@ final class CallBreaker {
             : call -> call.is(step.call());
     recorder.run(
         Optional.of(new Fault(step.way(), target)),
-        Urgency.HIGH,
+        urgency,
         ended -> {
           recorder.flush();
           Optional<Hit> hit = ended.run().hit();

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 final class CallSteps {
   private final Scheduler scheduler;
   private final RunRecorder recorder;
+  private int steps;
   private Optional<CallMap> map = Optional.empty();
   private Optional<CallBreaker> latest = Optional.empty();
   private Optional<RecordedRun> checkingRun = Optional.empty();
@@ -85,7 +86,8 @@ final class CallSteps {
     latest =
         Optional.of(new CallBreaker(scheduler, recorder, map.orElseThrow(), step, effectLimit));
     unjudged = unjudged.or(() -> latest);
-    latest.get().begin(then);
+    // Other copies get a turn in every second step. One in each would add half to its length.
+    latest.get().begin(++steps % 2 == 0 ? Urgency.HIGH : Urgency.FOLLOWED, then);
   }
 
   int hits() {
