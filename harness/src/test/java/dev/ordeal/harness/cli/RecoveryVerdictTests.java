@@ -270,8 +270,10 @@ class RecoveryVerdictTests {
 
   @Test
   void a_crash_that_heals_is_one_warning_whose_scenario_fails() throws IOException {
-    String worker = WORKER.formatted(HEARTBEAT, "always");
-    String options = "--services=counter --nemesis=kill --seeds=2";
+    // The first run of the tests lets the worker connect before the fault.
+    String worker =
+        WORKER.formatted(HEARTBEAT, "always") + "\n" + tests("sleep 3; bash /app/smoke.sh");
+    String options = "--services=counter --nemesis=kill --seeds=2 --set=recovery-limit=1m";
 
     Result result = explore(worker, options);
 
