@@ -12,6 +12,11 @@
   <name>Ordeal :: trial</name>
   <description>The library that runs one trial: its API, the environments and the runner.</description>
 
+  <properties>
+    <!-- The names of local variables would take the library above 10 MB. Stack traces keep their lines. -->
+    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>

@@ -30,6 +30,14 @@
     @for(var remark : table.remarks())
         <p>${remark}</p>
     @endfor
+    @for(var cell : search.recovery())
+        @for(var impact : cell.impacts())
+            <details open="${cell.state().isFailure()}">
+            <summary>${cell.service()}, ${cell.fault()}: ${impact.words()}</summary>
+            @template.impact(plot = new ImpactPlot(impact))
+            </details>
+        @endfor
+    @endfor
     </section>
 @endif
 @if(!search.connections().isEmpty())

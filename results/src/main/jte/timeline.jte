@@ -5,7 +5,11 @@
 @import dev.ordeal.report.page.TimelineData
 @import static dev.ordeal.report.Quantities.*
 @param ReportData report
-@if(report.history() != null && report.history().endNanos() > 0)
+!{var impact = StackFailure.of(report).impact();}
+@if(impact.isPresent())
+    <p>${impact.get().words()} Times count from the beginning of the fault.</p>
+    @template.impact(plot = new ImpactPlot(impact.get()))
+@elseif(report.history() != null && report.history().endNanos() > 0)
     <noscript><p class="note">The plots need JavaScript. The tables below do not.</p></noscript>
     <div id="timeline" hidden>
     <div class="tools" role="toolbar" aria-label="Zoom">

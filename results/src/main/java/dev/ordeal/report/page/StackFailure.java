@@ -1,5 +1,6 @@
 package dev.ordeal.report.page;
 
+import dev.ordeal.report.search.UserImpact;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.history.text.Json;
@@ -18,7 +19,7 @@ import java.util.Optional;
  *
  * @param output all of the failed run of the tests; may be empty
  */
-record StackFailure(Optional<Diagnosis> diagnosis, String output) {
+record StackFailure(Optional<Diagnosis> diagnosis, String output, Optional<UserImpact> impact) {
   static StackFailure of(ReportData report) {
     List<JsonNode> results = new ArrayList<>(List.of(MissingNode.getInstance()));
     if (report.run() != null && RunConfiguration.isOfStack(report.trial())) {
@@ -32,12 +33,13 @@ record StackFailure(Optional<Diagnosis> diagnosis, String output) {
     }
     JsonNode details = results.get(0).path("details");
     return new StackFailure(
-        details
-            .path("diagnoses")
-            .valueStream()
-            .findFirst()
-            .map(each -> Json.JSON.convertValue(each, Diagnosis.class)),
-        details.path("output").asText(""));
+        first(details.path("diagnoses"), Diagnosis.class),
+        details.path("output").asText(""),
+        first(details.path("impacts"), UserImpact.class));
+  }
+
+  private static <T> Optional<T> first(JsonNode list, Class<T> type) {
+    return list.valueStream().findFirst().map(each -> Json.JSON.convertValue(each, type));
   }
 
   /** Puts the page of the manual beside the report, whose link must work without a network. */

@@ -35,7 +35,9 @@ public record Diagnosis(String title, String group, List<Line> lines, Symptom sy
     DROPPED_REQUESTS,
     CONFIRMS_A_LOST_WRITE,
     WAITS_WITHOUT_A_LIMIT,
-    RECOVERS_LATE;
+    RECOVERS_LATE,
+    LOSES_EARLIER_DATA,
+    FAILS_AFTER_AN_INTERRUPTED_START;
 
     public String heading() {
       return Phrases.capitalized(name().toLowerCase(Locale.ROOT).replace('_', ' '));

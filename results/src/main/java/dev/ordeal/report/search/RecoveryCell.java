@@ -20,6 +20,7 @@ import java.util.function.BinaryOperator;
  * @param detail a few words for the table, such as {@code 3 dropped}
  * @param diagnoses at most one
  * @param caveats how the result may differ on Docker
+ * @param impacts what repeated requests got during the fault; at most one
  */
 public record RecoveryCell(
     String service,
@@ -31,9 +32,10 @@ public record RecoveryCell(
     int items,
     @JsonSetter(nulls = Nulls.AS_EMPTY) String detail,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Diagnosis> diagnoses,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> caveats) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> caveats,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<UserImpact> impacts) {
   public RecoveryCell(String service, String fault, State state, long millis, String words) {
-    this(service, fault, state, millis, words, 0, 0, "", List.of(), List.of());
+    this(service, fault, state, millis, words, 0, 0, "", List.of(), List.of(), List.of());
   }
 
   /** From the least to the most telling. */
@@ -87,7 +89,7 @@ public record RecoveryCell(
         told.items,
         told.detail,
         told.diagnoses,
-        told.caveats);
+        told.caveats, told.impacts);
   }
 
   public String line() {
@@ -98,13 +100,21 @@ public record RecoveryCell(
   public String text() {
     String result =
         switch (state) {
-          case RECOVERED -> (millis / 1_000 + 1) + " s" + (detail.isEmpty() ? "" : ", " + detail);
+          case RECOVERED -> time() + (detail.isEmpty() ? "" : ", " + detail);
           case NEVER -> state.name();
           case DOWNTIME, INVALID -> detail.toUpperCase(Locale.ROOT);
           case LOST, TWICE -> state.name() + " " + wrongItems + " of " + items;
           default -> state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         };
     return caveats.isEmpty() ? result : result + " *";
+  }
+
+  private String time() {
+    if (fault.equals(RecoveryTable.FIRST_START)) {
+      return "ok";
+    }
+    return impacts.stream().findFirst().map(UserImpact::failingSeconds).orElse(millis / 1_000 + 1)
+        + " s";
   }
 
   /** Returns the style of its badge. */

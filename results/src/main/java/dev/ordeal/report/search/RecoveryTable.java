@@ -19,6 +19,9 @@ public record RecoveryTable(List<RecoveryCell> cells) {
   /** The columns that a pass needs. */
   public static final List<String> MAIN_FAULTS = List.of("kill", "restart", "outage", "replace");
 
+  /** The only column in which a job has a cell. */
+  public static final String FIRST_START = "first start";
+
   public List<String> services() {
     return cells.stream().map(RecoveryCell::service).distinct().toList();
   }
@@ -62,6 +65,14 @@ public record RecoveryTable(List<RecoveryCell> cells) {
     return cells.stream().filter(each -> each.state() == state).count();
   }
 
+  private long servers() {
+    return cells.stream()
+        .filter(each -> !each.fault().equals(FIRST_START))
+        .map(RecoveryCell::service)
+        .distinct()
+        .count();
+  }
+
   /** Returns the cells of the main faults, or all if it has none of those. */
   private List<RecoveryCell> needed() {
     List<RecoveryCell> main =
@@ -102,7 +113,7 @@ public record RecoveryTable(List<RecoveryCell> cells) {
                     each.state() == State.NO_VERDICT
                         || (each.state() == State.NO_EFFECT && MAIN_FAULTS.contains(each.fault())))
         || count(State.UNCLEAR) + count(State.SUSPECTED) > 0
-        || (!cells.isEmpty() && count(State.UNTESTED) == services().size());
+        || (count(State.UNTESTED) > 0 && count(State.UNTESTED) == servers());
   }
 
   /**
@@ -110,6 +121,9 @@ public record RecoveryTable(List<RecoveryCell> cells) {
    */
   public List<String> remarks() {
     List<String> lines = new ArrayList<>();
+    if (cells.stream().anyMatch(each -> !each.impacts().isEmpty())) {
+      lines.add("A time says for how long requests failed or hung. An outage or pause lasts a minute.");
+    }
     cells.stream()
         .filter(
             each ->

@@ -74,12 +74,15 @@ public interface CallTaps {
    */
   void attach() throws EnvironmentException;
 
+  /** Removes the taps, so that no packet waits for them until they are attached again. */
+  void detach();
+
   /** Has a listener decide from now on, and forgets the observers of earlier calls. */
   void listen(Listener listener);
 
   /**
-   * Sets whether the listener hears the calls between services, beside the requests of the tests.
-   * When this returns, listener and observers have heard all that happened before.
+   * Sets whether the listener hears the calls between services. It always hears the requests of the
+   * tests. This waits until the taps have reported everything that has happened so far.
    */
   void hearCalls(boolean hears);
 

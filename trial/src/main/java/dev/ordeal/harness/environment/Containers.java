@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
@@ -53,8 +54,15 @@ public interface Containers {
    * @param upNanos the time since its last start
    * @param exitCode how its last process ended; meaningless while it runs
    * @param crashes describes each time that it has ended by itself with an error
+   * @param isHealthy whether it has a health check, and the latest one has passed
    */
-  record Status(String service, Life life, long upNanos, int exitCode, List<String> crashes) {}
+  record Status(
+      String service,
+      Life life,
+      long upNanos,
+      int exitCode,
+      List<String> crashes,
+      boolean isHealthy) {}
 
   /** Returns the states of the {@link #containers}, in their order. */
   List<Status> statuses();
@@ -75,6 +83,18 @@ public interface Containers {
   default CallTaps taps(Optional<String> tests) {
     throw new UnsupportedOperationException("breaking a call needs Docker");
   }
+
+  /** Opens a way to these services that outlasts their faults. All of them must run. */
+  default RequestSender sender(Set<String> services) throws EnvironmentException {
+    throw new UnsupportedOperationException("sending requests again needs Docker");
+  }
+
+  /**
+   * Starts a stack that has not run yet, and kills a service or job at one of its calls.
+   *
+   * @param call its number among the calls to the services that it depends on, from 1
+   */
+  InterruptedStart interruptStart(String service, int call);
 
   /**
    * Says how a recovery may differ on Docker.

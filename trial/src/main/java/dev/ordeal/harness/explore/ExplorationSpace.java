@@ -75,7 +75,9 @@ public record ExplorationSpace(
   /** The nemesis of a recovery table on Docker that has only its main faults. */
   public static final String MAIN = "main";
 
-  /** The nemesis of a search on Docker without that option: the main faults, and broken calls. */
+  /**
+   * The nemesis of a search on Docker without that option: the telling faults, and broken calls.
+   */
   public static final String DEFAULT = "default";
 
   /** The word for broken calls in the nemesis of a search on Docker. */

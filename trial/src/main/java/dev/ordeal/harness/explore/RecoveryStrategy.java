@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.FaultEffects;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.jvm.ImageJava;
@@ -103,6 +104,8 @@ public final class RecoveryStrategy implements Strategy {
         .distinct()
         .filter(isPromised)
         .filter(
+            each -> space.judge() == Judge.TESTS || !each.equals(ServiceFault.FIRST_START.fault()))
+        .filter(
             each ->
                 space.isGeneral()
                     || space.faults().contains(each)
@@ -141,8 +144,12 @@ public final class RecoveryStrategy implements Strategy {
 
   static TrialPlan plan(ExplorationSpace space, SeedPath path) {
 
+    // A kept disk would skip the first start.
+    boolean takesShortcuts = !trials(space).orElseThrow().cell(number(path)).isFirstStart();
     Environment world =
-        new SimEnvironment().with(Map.of(WorldSettings.SHORTCUTS, true)).with(space.world());
+        new SimEnvironment()
+            .with(Map.of(WorldSettings.SHORTCUTS, takesShortcuts))
+            .with(space.world());
     return new WalkParameters(
             space.size(1), faults(space), 1, space.target(), world, path.seed() + number(path), 0)
         .plan(
@@ -181,7 +188,7 @@ public final class RecoveryStrategy implements Strategy {
               simulator.reporting(shortcuts -> {}));
       Optional<RecoveryResult> passed =
           RecoveryResult.in(control.history()).filter(each -> each.outcome().isPass());
-      passed.ifPresent(each -> jobs.forEach(job -> learn(job, each)));
+      passed.ifPresent(each -> jobs.forEach(job -> learn(Report.of(job, each))));
       return passed.isPresent() ? run : control;
     }
   }
@@ -198,12 +205,19 @@ public final class RecoveryStrategy implements Strategy {
       (run.verdict().status() == Verdict.Status.INVALID
               ? Optional.of(RecoveryResult.of(RecoveryResult.Outcome.BROKEN, ""))
               : RecoveryResult.in(run.history()).filter(each -> !each.outcome().isUnfit()))
-          .ifPresent(result -> learn(planner.trial(number(path)), result));
+          .ifPresent(
+              result ->
+                  learn(
+                      new Report(
+                          planner.trial(number(path)),
+                          List.of(result),
+                          FaultEffects.anyIn(run.history()),
+                          Optional.empty())));
     }
   }
 
-  private synchronized void learn(Job job, RecoveryResult result) {
-    planner.learn(Report.of(job, result));
+  private synchronized void learn(Report report) {
+    planner.learn(report);
   }
 
   @Override

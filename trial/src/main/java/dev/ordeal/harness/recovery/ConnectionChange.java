@@ -109,6 +109,26 @@ public record ConnectionChange(
                     lately));
   }
 
+  /**
+   * Returns whether a client of some service has connected to another service since an earlier
+   * look, at which it had no connection to that one.
+   */
+  public static boolean hasMovedOn(List<Traffic> before, List<Traffic> now, String server) {
+    List<String> services = before.stream().map(Traffic::service).distinct().toList();
+    return services.stream()
+        .filter(client -> calls(before, client, server))
+        .anyMatch(
+            client ->
+                services.stream()
+                    .anyMatch(other -> calls(now, client, other) && !calls(before, client, other)));
+  }
+
+  /** The end that has opened a connection has the higher port, which the kernel has chosen. */
+  private static boolean calls(List<Traffic> look, String client, String server) {
+    return sockets(look, client, addresses(look, server)).stream()
+        .anyMatch(each -> each.local().port() > each.remote().port());
+  }
+
   private static Optional<Finding> found(Symptom symptom, String words) {
     return Optional.of(new Finding(symptom, words));
   }

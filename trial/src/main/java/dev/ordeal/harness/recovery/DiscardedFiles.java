@@ -1,5 +1,8 @@
 package dev.ordeal.harness.recovery;
 
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.report.search.Diagnosis.Line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +32,14 @@ public record DiscardedFiles(String node, List<String> folders) {
               }
             });
     return folders.isEmpty() ? Optional.empty() : Optional.of(new DiscardedFiles(node, folders));
+  }
+
+  /** Returns a line for each of these, with the names of a target's services. */
+  public static List<Line> lines(Target target, List<DiscardedFiles> all) {
+    return all.stream()
+        .distinct()
+        .map(each -> new Line("files", ServicesTarget.namesOf(target).in(each.words())))
+        .toList();
   }
 
   public String words() {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +49,13 @@ public record FailedRun(
         symptom);
   }
 
-  public Diagnosis ofRecovery(RecoveryRule rule, Optional<ConnectionChange> network) {
+  /**
+   * Describes a stack that has stayed broken.
+   *
+   * @param healthy the services whose health checks passed at the last run before any restart
+   */
+  public Diagnosis ofRecovery(
+      RecoveryRule rule, Optional<ConnectionChange> network, Set<String> healthy) {
     Observation run = rule.lastUnaided();
     Optional<String> stuck = rule.stuckService();
     List<Line> lines = new ArrayList<>();
@@ -84,10 +91,16 @@ public record FailedRun(
             .sorted()
             .findFirst()
             .orElse(rule.wasRepaired() ? Symptom.NEEDS_A_RESTART : Symptom.NO_RESTART_HELPS);
+    stuck
+        .filter(healthy::contains)
+        .map(
+            "%s stayed broken while its health check said healthy, so nothing would restart it"
+                ::formatted)
+        .ifPresent(words -> lines.add(new Line("health", words)));
     if (!rule.wasRepaired()) {
       notRestarted().ifPresent(lines::add);
     }
-    lines.addAll(files());
+    lines.addAll(DiscardedFiles.lines(target, discarded));
     if (!run.exits().isEmpty()) {
       symptom = Symptom.CRASHES;
     } else if (!discarded.isEmpty() && !rule.wasRepaired()) {
@@ -137,7 +150,7 @@ public record FailedRun(
                                         new Line(
                                             service + " log",
                                             "%s (%s)".formatted(text, when(each.nanos())))))));
-    lines.addAll(files());
+    lines.addAll(DiscardedFiles.lines(target, discarded));
     return isLost
         ? diagnosis(
             "accepted work is lost",
@@ -155,18 +168,30 @@ public record FailedRun(
     return new Diagnosis(seen.title(), seen.group(), lines, seen.symptom());
   }
 
+  /** Describes a stack that has not started after a kill at its first start. */
+  public Diagnosis ofFirstStart(FirstStartFailure failure, Set<String> healthy, long nowNanos) {
+    String service = failure.step().service();
+    List<Line> lines = new ArrayList<>();
+    lines.add(
+        new Line(
+            "fault",
+            "%s was killed at call %s to its dependencies, and started again"
+                .formatted(service, failure.step().call())));
+    lines.add(new Line("then", failure.problem()));
+    lines.addAll(
+        NewErrors.lines(Map.of(service, logs.get(service)), failure.killedNanos(), nowNanos));
+    if (healthy.contains(service)) {
+      lines.add(
+          new Line("health", "the health check of " + service + " said healthy all the same"));
+    }
+    return diagnosis("the stack does not start", lines, Symptom.FAILS_AFTER_AN_INTERRUPTED_START);
+  }
+
   public Diagnosis ofStops(GracefulStops stops) {
     return diagnosis(
         "there is downtime",
         stops.harms().stream().map(harm -> new Line("stop", harm)).toList(),
         Symptom.DROPPED_REQUESTS);
-  }
-
-  private List<Line> files() {
-    return discarded.stream()
-        .distinct()
-        .map(each -> new Line("files", ServicesTarget.namesOf(target).in(each.words())))
-        .toList();
   }
 
   private String when(long nanos) {

@@ -12,6 +12,9 @@ import java.util.function.Predicate;
 public final class GracefulStops {
   private record Stop(String node, long nanos) {}
 
+  /** A quicker request may have ended before the engine has sent the stop signal. */
+  private static final long OUTLASTS_SIGNAL_NANOS = 100_000_000L;
+
   private final long headStartNanos;
   private final List<Stop> stops = new ArrayList<>();
   private final Set<String> killed = new TreeSet<>();
@@ -46,6 +49,14 @@ public final class GracefulStops {
     List<Stop> met =
         stops.stream().filter(stop -> stop.nanos >= beganNanos + headStartNanos).toList();
     if (!met.isEmpty() && met.stream().map(Stop::node).noneMatch(ranOn)) {
+      underWay++;
+      error.ifPresent(errors::add);
+    }
+  }
+
+  /** Hears how a repeated request has ended that the stopped service had when its stop began. */
+  public void servedRequestEnded(long nanos, Optional<String> error) {
+    if (error.isPresent() || nanos >= OUTLASTS_SIGNAL_NANOS) {
       underWay++;
       error.ifPresent(errors::add);
     }
@@ -86,7 +97,7 @@ public final class GracefulStops {
     return stops.isEmpty() || underWay > 0
         ? Optional.empty()
         : Optional.of(
-            "No request was under way at the stop, so none could be dropped: no-downtime needs one that takes over a second.");
+            "No request was under way at the stop, so none could be dropped: no-downtime needs one that takes over a second, or over 100 ms if Ordeal can repeat it.");
   }
 
   /** Adds the harm to a result that has passed. */

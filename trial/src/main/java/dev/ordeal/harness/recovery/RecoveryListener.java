@@ -1,6 +1,7 @@
 package dev.ordeal.harness.recovery;
 
 import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.harness.recovery.traffic.TrafficNote;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +26,14 @@ public interface RecoveryListener {
 
   /** Hears the calls of the stack, at each step that needs them. */
   default void learned(CallMap calls) {}
+
+  /** Hears which traffic the faults will meet, as soon as any of it is sent. */
+  default void sends(TrafficNote traffic) {}
+
+  /** Returns false if the next fault must meet neither requests nor a run of the tests. */
+  default boolean wantsTraffic() {
+    return true;
+  }
 
   /** Hears that a restart of this service alone has repaired the stack. */
   default void foundStuck(String service) {}

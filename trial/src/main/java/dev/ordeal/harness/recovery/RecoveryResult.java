@@ -7,6 +7,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.UserImpact;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +51,9 @@ public record RecoveryResult(
    * @param marks the words that follow the time in its cell, such as {@code late}
    * @param warnings what the stack has done wrong, although it has recovered
    * @param brokenCalls how often a call was broken
+   * @param impacts what users saw, if there was a fault
+   * @param hadStandby whether a client had moved to another service when the tests passed in a
+   *     fault
    */
   public record Details(
       String stops,
@@ -59,12 +63,25 @@ public record RecoveryResult(
       List<String> caveats,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> marks,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<Diagnosis> warnings,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) int brokenCalls) {
+      @JsonSetter(nulls = Nulls.AS_EMPTY) int brokenCalls,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<UserImpact> impacts,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) boolean hadStandby) {
     static final Details NONE =
-        new Details("", List.of(), "", List.of(), List.of(), List.of(), List.of(), 0);
+        new Details(
+            "", List.of(), "", List.of(), List.of(), List.of(), List.of(), 0, List.of(), false);
 
     Details marked(List<String> words, List<String> doubts) {
-      return new Details(stops, diagnoses, output, jobs, doubts, words, warnings, brokenCalls);
+      return new Details(
+          stops,
+          diagnoses,
+          output,
+          jobs,
+          doubts,
+          words,
+          warnings,
+          brokenCalls,
+          impacts,
+          hadStandby);
     }
 
     /** Returns the few words that its cell has beside the result. */
@@ -116,6 +133,21 @@ public record RecoveryResult(
     return new RecoveryResult(outcome, 0, words, "", false, 0, 0, 0, 0, Details.NONE);
   }
 
+  /** Returns the failure of a stack that has not started after a kill at its first start. */
+  public static RecoveryResult ofFirstStart(String service, long millis, String words) {
+    return new RecoveryResult(
+        Outcome.BROKEN,
+        millis,
+        "No recovery: " + words,
+        "no start after a kill at the first start of " + service,
+        false,
+        0,
+        0,
+        0,
+        0,
+        Details.NONE);
+  }
+
   /** Tells the error of the failure from those that the restarts after it have caused. */
   public boolean quotes(String error) {
     return words.contains(error);
@@ -155,7 +187,9 @@ public record RecoveryResult(
             details.caveats,
             List.of(),
             List.of(),
-            details.brokenCalls);
+            details.brokenCalls,
+            details.impacts,
+            details.hadStandby);
     return new RecoveryResult(
         verdict, millis, sentence, kind, passedInFault, runs, settledMillis, 0, items, seen);
   }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -26,10 +27,25 @@ import java.util.stream.Stream;
  */
 public record RecoveryTrials(
     List<ServicesTarget.Service> services, List<Cell> cells, List<String> leftOut) {
-  /** A fault of a service. */
-  public record Cell(ServicesTarget.Service service, ServiceFault fault) {
+  /**
+   * A fault of a service. The table shows all moments of a first start as one cell.
+   *
+   * @param call the one at which a first start is interrupted
+   */
+  public record Cell(ServicesTarget.Service service, ServiceFault fault, OptionalInt call) {
+    public Cell(ServicesTarget.Service service, ServiceFault fault) {
+      this(service, fault, OptionalInt.empty());
+    }
+
+    public boolean isFirstStart() {
+      return call.isPresent();
+    }
+
     public String name() {
-      return service.name() + ", " + fault.words();
+      return service.name()
+          + ", "
+          + fault.words()
+          + (isFirstStart() ? " at call " + call.getAsInt() : "");
     }
   }
 
@@ -64,7 +80,11 @@ public record RecoveryTrials(
     Judge judge = Judge.of(target);
     List<Cell> asked =
         columns.stream()
-            .flatMap(fault -> all.stream().map(each -> new Cell(each, fault)))
+            .flatMap(
+                fault ->
+                    fault == ServiceFault.FIRST_START
+                        ? firstStarts(target).filter(any -> judge == Judge.TESTS)
+                        : all.stream().map(each -> new Cell(each, fault)))
             // Walks are for the members of a cluster.
             .filter(
                 cell ->
@@ -83,6 +103,23 @@ public record RecoveryTrials(
                             judge.hasClients()
                                 && cell.fault.steps(cell.service, all).stream()
                                     .anyMatch(WalkStep::needsContainers)));
+  }
+
+  /** No option can name a job, so jobs are left out if only some services get faults. */
+  private static Stream<Cell> firstStarts(Target target) {
+    List<ServicesTarget.Service> all = ServicesTarget.withJobs(target);
+    boolean hitsAll = all.stream().allMatch(each -> ServicesTarget.getsFaults(target, each));
+    return ServiceFault.MOMENTS.stream()
+        .flatMap(
+            call ->
+                all.stream()
+                    .filter(each -> hitsAll || !each.nodes().isEmpty())
+                    .map(each -> new Cell(each, ServiceFault.FIRST_START, OptionalInt.of(call))));
+  }
+
+  /** Returns the cells whose faults hit a stack that runs. */
+  public List<Cell> ofRunningStack() {
+    return cells.stream().filter(cell -> !cell.isFirstStart()).toList();
   }
 
   /** Returns the table without the cells for which a function gives a reason. */
@@ -141,6 +178,11 @@ public record RecoveryTrials(
    */
   public Walk walk(int number, long seed, Duration limit) {
     SplittableRandom random = new SplittableRandom(seed);
+    if (cell(number).isFirstStart() && round(number) != Round.IDLE) {
+      int call = 1 + random.nextInt(cell(number).call().getAsInt());
+      return new Walk.Listed(
+          List.of(new WalkStep.InterruptStart(cell(number).service().name(), call)), true);
+    }
     List<WalkStep> steps = new ArrayList<>(steps(cell(number)));
     long shortest = MILLI << random.nextInt(PAUSE_LENGTHS);
     WalkStep pause = new WalkStep.Wait(random.nextLong(shortest, 2 * shortest) / MILLI * MILLI);
@@ -157,7 +199,8 @@ public record RecoveryTrials(
         steps.add(pause);
         steps.addAll(steps(cell(number)));
       }
-      case WITH_ANOTHER -> steps.addAll(1, steps(cell(random.nextInt(cells.size()))));
+      case WITH_ANOTHER ->
+          steps.addAll(1, steps(ofRunningStack().get(random.nextInt(ofRunningStack().size()))));
     }
     return new Walk.Listed(steps, true);
   }
@@ -192,6 +235,8 @@ public record RecoveryTrials(
   }
 
   public List<WalkStep> steps(Cell cell) {
-    return cell.fault.steps(cell.service, services);
+    return cell.isFirstStart()
+        ? List.of(new WalkStep.InterruptStart(cell.service.name(), cell.call.getAsInt()))
+        : cell.fault.steps(cell.service, services);
   }
 }

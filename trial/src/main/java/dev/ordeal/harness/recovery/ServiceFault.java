@@ -8,6 +8,7 @@ import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.harness.walk.WalkText;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -148,7 +149,23 @@ public enum ServiceFault {
                   Collectors.joining("\",\"", "disk {\"kind\":\"full\",\"nodes\":[\"", "\"]}"));
       return lasting(StepText.read(line, service.nodes()), new WalkStep.Fast());
     }
+  },
+  /** Its cell has a trial for each of several calls. */
+  FIRST_START(WalkText.RESTARTS, "%s is killed at its first start") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return List.of(new WalkStep.InterruptStart(service.name(), MOMENTS.get(0)));
+    }
+
+    @Override
+    Optional<String> obstacle(Service service, List<Service> all) {
+      return Optional.of("it depends on no other service")
+          .filter(any -> service.dependencies().isEmpty());
+    }
   };
+
+  /** The calls at which a first start is interrupted, as far as it makes so many. */
+  static final List<Integer> MOMENTS = List.of(6, 24, 96, 384, 1_536);
 
   private static final WalkStep SHORT = new WalkStep.Wait(1_000_000_000L);
   private static final WalkStep HALF_OF_LONG = new WalkStep.Wait(30_000_000_000L);
@@ -184,10 +201,14 @@ public enum ServiceFault {
       return "a call from %s to %s fails (%s)"
           .formatted(call.caller(), call.dependency(), call.words());
     }
+    if (interruptedBy(steps).findAny().isPresent() && essentials(steps).isEmpty()) {
+      return FIRST_START.phrase.formatted(interruptedBy(steps).findFirst().orElseThrow());
+    }
     List<Service> all = ServicesTarget.servicesOf(target);
     for (Service service : all) {
       for (ServiceFault column : values()) {
-        if (column.canHit(service, all)
+        if (column != FIRST_START
+            && column.canHit(service, all)
             && essentials(column.steps(service, all)).equals(essentials(steps))) {
           return column.phrase.formatted(service.name());
         }
@@ -203,6 +224,15 @@ public enum ServiceFault {
             step ->
                 step instanceof WalkStep.BreakCall broken
                     ? Stream.of(broken.call())
+                    : Stream.empty());
+  }
+
+  private static Stream<String> interruptedBy(List<WalkStep> steps) {
+    return steps.stream()
+        .flatMap(
+            step ->
+                step instanceof WalkStep.InterruptStart start
+                    ? Stream.of(start.service())
                     : Stream.empty());
   }
 
@@ -244,10 +274,11 @@ public enum ServiceFault {
                         ? InjectionText.nodes(fault.injection()).stream()
                         : step.nodes().stream())
             .toList();
-    return ServicesTarget.servicesOf(target).stream()
+    return ServicesTarget.withJobs(target).stream()
         .filter(
             each ->
                 !Collections.disjoint(each.nodes(), nodes)
+                    || interruptedBy(steps).anyMatch(each.name()::equals)
                     || brokenBy(steps).anyMatch(call -> call.dependency().equals(each.name())))
         .map(Service::name)
         .toList();

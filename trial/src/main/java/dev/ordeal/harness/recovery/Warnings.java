@@ -20,8 +20,12 @@ import java.util.stream.Stream;
  */
 public record Warnings(
     Target target, List<WalkStep> steps, Optional<BrokenCall> call, List<String> doubts) {
-  /** Returns the warnings of a check that has passed by this rule. */
-  public List<Diagnosis> of(RecoveryRule rule, GracefulStops stops) {
+  /**
+   * Returns the warnings of a check that has passed by this rule.
+   *
+   * @param loss what shows that earlier data is gone, if it is
+   */
+  public List<Diagnosis> of(RecoveryRule rule, GracefulStops stops, List<Line> loss) {
     String fault = ServiceFault.describe(target, steps);
     List<Diagnosis> all = new ArrayList<>();
     for (Observation.Exit exit : rule.firstCrashes()) {
@@ -43,6 +47,14 @@ public record Warnings(
               "requests are dropped when " + fault,
               stops.harms().stream().map(harm -> new Line("stop", harm)).toList(),
               Symptom.DROPPED_REQUESTS));
+    }
+    if (!loss.isEmpty()) {
+      all.add(
+          warning(
+              "lost data",
+              "earlier data is gone after " + fault,
+              loss,
+              Symptom.LOSES_EARLIER_DATA));
     }
     rule.lateness()
         .map(

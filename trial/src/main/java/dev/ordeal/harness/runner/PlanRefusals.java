@@ -1,10 +1,12 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.recovery.traffic.TrafficMode;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Judge;
@@ -218,6 +220,12 @@ final class PlanRefusals {
         && walk instanceof Walk.Listed listed
         && listed.steps().stream().anyMatch(WalkStep.OfCalls.class::isInstance)) {
       return Optional.of("calls are broken only on Docker: add --on docker");
+    }
+
+    if (plan.environment() instanceof SimEnvironment
+        && plan.workload() instanceof CommandWorkload tests
+        && tests.settings().get(CommandWorkload.TRAFFIC) != TrafficMode.OFF) {
+      return Optional.of("the setting traffic needs Docker: add --on docker");
     }
 
     boolean hasEvents =

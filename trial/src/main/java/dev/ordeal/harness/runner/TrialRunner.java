@@ -21,6 +21,7 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.nemesis.Scheduler;
@@ -96,6 +97,11 @@ final class TrialRunner {
     if (deployment instanceof SimulatedPrograms programs
         && (driver.followsEvents() || isInspected())) {
       programs.watch(this::hear);
+    }
+    if (script.walk().filter(Walk::interruptsStart).isPresent()) {
+      drive();
+      tick();
+      return;
     }
     tick();
     if (!over) {

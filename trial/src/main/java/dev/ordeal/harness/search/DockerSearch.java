@@ -14,12 +14,14 @@ import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.docker.DockerCells;
 import dev.ordeal.harness.recovery.docker.DockerPlace;
+import dev.ordeal.harness.recovery.table.Job;
 import dev.ordeal.harness.recovery.table.RecoveryTally;
 import dev.ordeal.harness.recovery.table.Report;
 import dev.ordeal.harness.recovery.table.TablePlanner;
 import dev.ordeal.harness.recovery.table.TableRun;
+import dev.ordeal.harness.recovery.traffic.TrafficMode;
+import dev.ordeal.harness.recovery.traffic.TrafficNote;
 import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.CallRow;
@@ -28,6 +30,7 @@ import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.report.search.Tried;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,6 +65,11 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   private final List<Settled> settled = new ArrayList<>();
   private final StackCopies copies;
   private OptionalInt room;
+  private WorkloadPlan workload;
+
+  /** What the copies have said of their traffic since the table began. */
+  private final List<TrafficNote> traffic = new ArrayList<>();
+
   private ComposeTarget target;
   private RecoveryTrials trials;
   private RecoveryTally tally;
@@ -80,6 +88,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
             interrupted);
     target = plan.stack().orElseThrow();
     room = plan.copies();
+    workload = plan.space().workload();
     DockerPlace.obstacle(target)
         .filter(any -> !isAlone())
         .ifPresent(
@@ -100,13 +109,15 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
 
   /** Begins the table, or begins it again. Only the failures that were confirmed stay. */
   private void begin() {
+    traffic.clear();
     trials = DockerCells.of(plan.space(), target, plan.shard(), plan.step(), notes::add);
     tally = new RecoveryTally(trials);
     settled.removeIf(
         each -> !each.result().outcome().isFailure() || !trials.cells().contains(each.cell()));
     settled.forEach(this::count);
     List<Cell> cells =
-        new ArrayList<>(DockerCells.inOrder(trials, target.stack(), plan.bounds().seeds()));
+        new ArrayList<>(
+            DockerCells.inOrder(trials, target.stack(), plan.bounds().seeds(), hasTimeLimit()));
     settled.forEach(each -> cells.remove(each.cell()));
     planner =
         new TablePlanner(
@@ -121,7 +132,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
             Trial.named("table")
                 .target(target)
                 .on(new SimEnvironment())
-                .workload(plan.space().workload())
+                .workload(workload)
                 .seed(1)
                 .store(plan.store())
                 .origin(plan.commands().search())
@@ -170,12 +181,29 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
         tally.unfit());
   }
 
-  /** Begins the table again if a service has turned out to be a job, or copies may be the cause. */
+  /**
+   * Begins the table again if a service has turned out to be a job, or if traffic or copies may be
+   * the cause.
+   */
   private boolean beginsAgain(TableRun.Unfit unfit) {
     Optional<ComposeTarget> withJobs =
         target.withNewJobs(unfit.result().details().jobs(), this::note);
+    Optional<TrafficMode> milder =
+        traffic.stream()
+            .flatMap(each -> each.fallback().stream())
+            .findFirst()
+            .filter(any -> unfit.result().outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS);
     if (withJobs.isPresent()) {
       target = withJobs.get();
+    } else if (milder.isPresent()) {
+      workload = workload.with(workload.settings().with(CommandWorkload.TRAFFIC, milder.get()));
+      String why =
+          "the tests could not judge beside their repeated requests: " + unfit.result().words();
+      notes.removeAll(traffic.stream().map(TrafficNote::words).toList());
+      note(
+          milder.get() == TrafficMode.READS
+              ? "Ordeal begins again and repeats only reads, since " + why
+              : TrafficNote.ofTests(why).words());
     } else if (unfit.wasAmongCopies() && mayBeDisturbed(unfit.result())) {
       copies.runAlone();
       useOneCopy(
@@ -225,7 +253,9 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
     if (result.outcome().isFailure()) {
       failed(trial);
     } else if (result.outcome().isPass()) {
-      passed(trial.job().steps(), result);
+      passed(trial.job(), result);
+    } else if (result.outcome().isUnfit()) {
+      notes.add(cell.name() + " has no verdict. " + result.words());
     } else {
       notes.add(
           "This repeats the unclear trial of %s: %s%s"
@@ -239,15 +269,15 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   }
 
   @Override
-  public void passed(List<WalkStep> steps, RecoveryResult result) {
-    warnings.add(place.scenario(steps), result, failures::accepts);
+  public void passed(Job job, RecoveryResult result) {
+    warnings.add(place.scenario(job), result, failures::accepts);
   }
 
   @Override
   public void failed(Report trial) {
     try {
       failures.add(
-          place.scenario(trial.job().steps()),
+          place.scenario(trial.job()),
           trial.run().orElseThrow(),
           trial.result().details().diagnoses());
     } catch (IOException e) {
@@ -264,6 +294,15 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   public void note(String words) {
     notes.add(words);
     progress.say("note: " + words);
+  }
+
+  /** Each copy measures its own traffic, and the first speaks for all unless another has none. */
+  @Override
+  public void sends(TrafficNote begun) {
+    if (traffic.stream().noneMatch(each -> each.hasRequests() == begun.hasRequests())) {
+      note(begun.words());
+    }
+    traffic.add(begun);
   }
 
   @Override

@@ -53,6 +53,13 @@ public interface ServicesTarget extends JoiningTarget {
         .orElse(List.of());
   }
 
+  /** Returns the services that are nodes, and then the jobs, which have no nodes. */
+  static List<Service> withJobs(Target target) {
+    return TargetAbilities.of(target).find(ServicesTarget.class).stream()
+        .flatMap(stack -> Stream.concat(stack.services().stream(), stack.jobServices().stream()))
+        .toList();
+  }
+
   /** Returns the nodes of one service. */
   static List<String> nodesOf(Target target, String service) {
     return servicesOf(target).stream()
@@ -84,6 +91,9 @@ public interface ServicesTarget extends JoiningTarget {
   NodeNames shownNames();
 
   List<Service> services();
+
+  /** Returns the {@link #jobs} as services without nodes. */
+  List<Service> jobServices();
 
   Optional<TestSuite> suite();
 

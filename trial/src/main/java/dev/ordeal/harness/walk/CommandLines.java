@@ -27,6 +27,9 @@ public final class CommandLines {
 
   private static final Pattern FORM = Pattern.compile("(\\w+) +([^ /]+) +([^/]+)/([^/]+)");
 
+  private static final Pattern INTERRUPTION =
+      Pattern.compile("\\S+ +(\\S+) +at +call +([1-9]\\d{0,5})");
+
   private CommandLines() {}
 
   static String of(WalkStep.Run step) {
@@ -37,6 +40,10 @@ public final class CommandLines {
   static String of(WalkStep.OfSuite step) {
     if (step instanceof WalkStep.RunSuite run) {
       return (run.waits() ? RUN : START) + " tests";
+    }
+    if (step instanceof WalkStep.InterruptStart start) {
+      return "%s %s at call %s"
+          .formatted(WalkStep.InterruptStart.WORD, start.service(), start.call());
     }
     if (step instanceof WalkStep.WatchSuite watch) {
       return WATCH
@@ -68,6 +75,15 @@ public final class CommandLines {
             Integer.parseInt(form.group(2)),
             TimeText.nanos(form.group(3)),
             form.group(4) == null ? 0 : Integer.parseInt(form.group(4)));
+  }
+
+  static WalkStep readInterruption(String line) {
+    Matcher form = INTERRUPTION.matcher(line);
+    if (!form.matches()) {
+      throw new IllegalArgumentException(
+          "expected a line such as 'interrupt-start api at call 24', found '%s'".formatted(line));
+    }
+    return new WalkStep.InterruptStart(form.group(1), Integer.parseInt(form.group(2)));
   }
 
   static WalkStep read(String line) {
@@ -110,6 +126,19 @@ public final class CommandLines {
         if (!names.contains(each)) {
           return Optional.of(Nearest.unknown("service", each, names));
         }
+      }
+    }
+    if (step instanceof WalkStep.InterruptStart start && Judge.of(target) == Judge.TESTS) {
+      List<String> names =
+          ServicesTarget.withJobs(target).stream()
+              .filter(each -> !each.dependencies().isEmpty())
+              .map(ServicesTarget.Service::name)
+              .toList();
+      if (!names.contains(start.service())) {
+        return Optional.of(Nearest.unknown("service with depends_on", start.service(), names));
+      }
+      if (!before.isEmpty()) {
+        return Optional.of("'interrupt-start' starts the stack, so it must be the first step");
       }
     }
     boolean hasServices = !ServicesTarget.servicesOf(target).isEmpty();

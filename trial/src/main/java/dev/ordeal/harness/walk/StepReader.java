@@ -149,6 +149,7 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
           CommandLines.readCheck(text.action);
       case CallLines.LEARN, CallLines.DROP_CALL, CallLines.DROP_REPLY, CallLines.HOLD_REPLY ->
           CallLines.read(text.action);
+      case WalkStep.InterruptStart.WORD -> CommandLines.readInterruption(text.action);
       case CommandLines.RUN, CommandLines.START -> CommandLines.read(text.action);
       case "load" -> {
         String count = words.isEmpty() ? "" : words.remove(words.size() - 1);

@@ -20,6 +20,7 @@ public final class StepText {
           CommandLines.AWAIT,
           CommandLines.WATCH,
           CommandLines.FAIL,
+          WalkStep.InterruptStart.WORD,
           CallLines.LEARN,
           CallLines.DROP_CALL,
           CallLines.DROP_REPLY,

@@ -114,6 +114,11 @@ public interface Walk {
   /** Returns whether it makes the clients' operations. If not, the workload's generator does. */
   boolean drivesClients();
 
+  /** Returns whether its first step starts the stack, so that no start must be awaited before. */
+  default boolean interruptsStart() {
+    return false;
+  }
+
   /** A walk with these steps. */
   record Listed(List<WalkStep> steps, boolean drivesClients) implements Walk {
     @Override
@@ -124,7 +129,12 @@ public interface Walk {
 
     @Override
     public boolean hasFaults() {
-      return steps.stream().anyMatch(step -> step.fault().isPresent());
+      return interruptsStart() || steps.stream().anyMatch(step -> step.fault().isPresent());
+    }
+
+    @Override
+    public boolean interruptsStart() {
+      return !steps.isEmpty() && steps.get(0) instanceof WalkStep.InterruptStart;
     }
 
     @Override

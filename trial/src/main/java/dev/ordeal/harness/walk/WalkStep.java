@@ -213,6 +213,16 @@ public sealed interface WalkStep {
   /** Stops the stack, expects the tests to fail, and ends the trial. */
   record FailSuite() implements OfSuite {}
 
+  /**
+   * Starts the stack, kills a service or job at one of its calls, starts it again, and waits until
+   * the tests pass. It can only be the first step.
+   *
+   * @param call its number among the calls to the services that it depends on, from 1
+   */
+  record InterruptStart(String service, int call) implements OfSuite {
+    public static final String WORD = "interrupt-start";
+  }
+
   /** A step that needs the calls between the services of a stack, and so Docker. */
   sealed interface OfCalls extends OfSuite {}
 

@@ -61,6 +61,9 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
   public static final List<String> FAULTS =
       List.of("kill", "power", "partition", "pause", "disk:slow", "delay", "disk:full", "disk:eio");
 
+  /** The fault that kills a node while it starts. Of all walks, only a table's cell has it. */
+  public static final String RESTARTS = "restarts";
+
   /** A walk chooses the victims of these families itself, or would lose track of their nodes. */
   private static final List<String> NOT_INJECTED =
       List.of(
@@ -154,7 +157,9 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
       return Optional.empty();
     }
     for (String fault : faults) {
-      if (!FAULTS.contains(fault) && !isInjected(fault)) {
+      if (!FAULTS.contains(fault)
+          && !isInjected(fault)
+          && !(cell.isPresent() && fault.equals(RESTARTS))) {
         throw new IllegalArgumentException(
             "a walk cannot use '%s'; it can use %s, and faults such as clock and loss"
                 .formatted(fault, String.join(", ", FAULTS)));

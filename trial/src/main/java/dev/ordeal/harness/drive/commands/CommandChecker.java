@@ -43,7 +43,8 @@ public final class CommandChecker implements Checker {
     long passed = runs.stream().filter(call -> call.outcome() == Call.Outcome.OK).count();
     long errors = runs.stream().filter(call -> call.outcome() == Call.Outcome.FAIL).count();
     Findings findings = Findings.of(name(), runs.size(), runs.size() - passed - errors, 0);
-    if (runs.stream().anyMatch(call -> CommandHistory.SUITE.equals(call.operation().key()))) {
+    if (runs.stream().anyMatch(call -> CommandHistory.SUITE.equals(call.operation().key()))
+        || RecoveryResult.in(history).isPresent()) {
       return RecoveryResult.in(history)
           .map(result -> ofRecovery(result, history, findings))
           .orElse(new Verdict.Unknown("The trial ended before the tests could show a recovery."));

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive.commands;
 
+import dev.ordeal.harness.recovery.traffic.TrafficMode;
 import dev.ordeal.harness.registry.Unlisted;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
@@ -49,8 +50,18 @@ public record CommandWorkload(Settings settings) implements Unlisted {
   public static final Setting<Boolean> STRICT =
       new Setting<>("strict", ValueType.flag(), false, "Whether a warning of a stack is a failure");
 
+  /**
+   * A search on Docker turns it on. Scenarios that do not name it were recorded without traffic.
+   */
+  public static final Setting<TrafficMode> TRAFFIC =
+      new Setting<>(
+          "traffic",
+          ValueType.oneOf(TrafficMode.class),
+          TrafficMode.OFF,
+          "What is under way when a fault strikes on Docker, where a search takes requests");
+
   public CommandWorkload() {
-    this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT, DOUBLES, NO_DOWNTIME, STRICT));
+    this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT, DOUBLES, NO_DOWNTIME, STRICT, TRAFFIC));
   }
 
   @Override

@@ -27,6 +27,12 @@ final class NetworkWatch {
     return containers.traffic(before.stream().flatMap(each -> each.addresses().stream()).toList());
   }
 
+  /** Returns whether a client of one of these services has moved on to another service. */
+  boolean showsStandbyFor(List<String> services) {
+    List<Containers.Traffic> now = look();
+    return services.stream().anyMatch(each -> ConnectionChange.hasMovedOn(before, now, each));
+  }
+
   void stillFails(long nanos) {
     if (earlier.isEmpty() && !isOver) {
       earlier = Optional.of(new Look(look(), nanos));

@@ -17,6 +17,7 @@ import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.SetupRule;
 import dev.ordeal.harness.recovery.StartRule;
 import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.harness.recovery.traffic.TrafficMode;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.TestSuite;
@@ -45,10 +46,22 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   private Driving driver;
   private CommandHistory history;
   private SuiteRunner tests;
+
+  /** Takes the place of the tests until the set-up has succeeded. */
+  private Optional<SuiteRunner> setup = Optional.empty();
+
   private ServiceExits exits;
   private RecoveryEvidence evidence;
   private Optional<ItemClients> items;
   private Optional<CallSteps> calls = Optional.empty();
+  private TrafficMode mode;
+  private TrafficSource source;
+  private FaultTraffic traffic;
+  private FaultMoments moments;
+
+  /** Present from the beginning of an interrupted start until the tests have passed. */
+  private Optional<FirstStart> firstStart = Optional.empty();
+
   private Optional<Baseline> baseline = Optional.empty();
   private RecoveryListener listener;
   private long lastRunNanos;
@@ -100,29 +113,6 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     if (!listener.equals(RecoveryListener.NONE)) {
       endIfUnwanted();
     }
-    if (suite.setup().isEmpty()) {
-      start(walk);
-      return;
-    }
-    tests =
-        new SuiteRunner(
-            trial.scheduler(),
-            history,
-            PlacedCheck.of(trial, suite.setup().get()).subList(0, 1),
-            OptionalInt::empty,
-            listener);
-    follow(
-        new SetupRule(now(), settings.get(CommandWorkload.SETUP_LIMIT)),
-        result -> {
-          if (result.outcome().isPass()) {
-            start(walk);
-          } else {
-            end(result);
-          }
-        });
-  }
-
-  private void start(Optional<Walk> walk) {
     tests =
         new SuiteRunner(
             trial.scheduler(),
@@ -135,31 +125,108 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
                     ? OptionalInt.of(items.orElseThrow().newId())
                     : OptionalInt.empty(),
             listener);
-    follow(
-        new StartRule(now(), settings.get(CommandWorkload.SETUP_LIMIT)),
-        result -> started(result, walk));
+    boolean interruptsStart = walk.filter(Walk::interruptsStart).isPresent();
+    // Items that are handed in all the time are traffic enough, and health checks send no request.
+    mode =
+        interruptsStart || suite.onlyWrites() || suite.isOfHealth()
+            ? TrafficMode.OFF
+            : settings.get(CommandWorkload.TRAFFIC);
+    source = new TrafficSource(trial, mode, tests, this::runLimit, this::recorder, listener);
+    traffic = new FaultTraffic(trial.scheduler(), source, evidence);
+    moments = new FaultMoments(trial, evidence, traffic, this::amidTests);
+    if (interruptsStart) {
+      driver.beginFaults(walk);
+      return;
+    }
+    start(
+        result -> {
+          if (result.outcome().isPass()) {
+            beginTraffic(() -> started(() -> driver.beginFaults(walk)));
+          } else {
+            end(result);
+          }
+        });
   }
 
-  private void started(RecoveryResult result, Optional<Walk> walk) {
-    if (result.outcome().isPass()) {
-      Map<String, Long> startNanos = exits.watchRunning(waitedAtStartNanos);
-      // A service may have been starting while this copy waited, and no wait must shrink by that.
-      listener
-          .firstBaseline()
-          .ifPresent(
-              first ->
-                  startNanos.replaceAll(
-                      (name, own) -> Math.max(own, first.startNanos().getOrDefault(name, 0L))));
-      baseline = Optional.of(new Baseline(lastRunNanos, startNanos));
-      soundNanos = now();
-      listener.started(baseline.get());
-      evidence.beforeFirstFault();
-      Runnable faults = () -> amidWrites(() -> driver.beginFaults(walk));
-      items.ifPresentOrElse(
-          clients -> clients.learn(unfit -> unfit.ifPresentOrElse(this::endUnfit, faults)), faults);
-    } else {
-      end(result);
+  /** Runs the set-up until it succeeds, and then the tests until they pass. */
+  private void start(Consumer<RecoveryResult> then) {
+    Duration limit = settings.get(CommandWorkload.SETUP_LIMIT);
+    setup =
+        suite
+            .setup()
+            .map(
+                command ->
+                    new SuiteRunner(
+                        trial.scheduler(),
+                        history,
+                        PlacedCheck.of(trial, command).subList(0, 1),
+                        OptionalInt::empty,
+                        listener));
+    if (setup.isEmpty()) {
+      follow(new StartRule(now(), limit), then);
+      return;
     }
+    follow(
+        new SetupRule(now(), limit),
+        result -> {
+          setup = Optional.empty();
+          if (result.outcome().isPass()) {
+            follow(new StartRule(now(), limit), then);
+          } else {
+            then.accept(result);
+          }
+        });
+  }
+
+  private void beginTraffic(Runnable then) {
+    source.begin(
+        beside -> {
+          beside.ifPresent(this::noteLength);
+          beside
+              .flatMap(Observation::testError)
+              .ifPresentOrElse(
+                  error ->
+                      endUnfit("The tests failed beside their repeated requests: " + error + "."),
+                  then);
+        });
+  }
+
+  private void started(Runnable then) {
+    Map<String, Long> startNanos = exits.watchRunning(waitedAtStartNanos);
+    // A service may have been starting while this copy waited, and no wait must shrink by that.
+    listener
+        .firstBaseline()
+        .ifPresent(
+            first ->
+                startNanos.replaceAll(
+                    (name, own) -> Math.max(own, first.startNanos().getOrDefault(name, 0L))));
+    baseline = Optional.of(new Baseline(lastRunNanos, startNanos));
+    listener.started(baseline.get());
+    if (firstStart.isEmpty()) {
+      soundNanos = now();
+      evidence.beforeFault();
+    }
+    firstStart = Optional.empty();
+    Runnable faults = () -> amidWrites(then);
+    items.ifPresentOrElse(
+        clients -> clients.learn(unfit -> unfit.ifPresentOrElse(this::endUnfit, faults)), faults);
+  }
+
+  @Override
+  public void interruptStart(WalkStep.InterruptStart step, Consumer<String> killed, Runnable then) {
+    FirstStart first =
+        new FirstStart(
+            trial.scheduler(),
+            step,
+            ((Containers) trial.deployment()).interruptStart(step.service(), step.call()),
+            settings.get(CommandWorkload.SETUP_LIMIT),
+            listener,
+            evidence);
+    firstStart = Optional.of(first);
+    first.startServices(
+        killed,
+        () -> start(result -> first.judge(result).ifPresentOrElse(this::end, () -> started(then))),
+        this::end);
   }
 
   @Override
@@ -197,15 +264,14 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     }
   }
 
+  private RunRecorder recorder() {
+    CallTaps taps = ((Containers) trial.deployment()).taps(suite.ownService());
+    return new RunRecorder(trial.scheduler(), taps, tests, this::runLimit, items);
+  }
+
   private void learnCalls(Runnable then) {
-    if (calls.isEmpty()) {
-      CallTaps taps = ((Containers) trial.deployment()).taps(suite.ownService());
-      calls =
-          Optional.of(
-              new CallSteps(
-                  trial.scheduler(),
-                  new RunRecorder(trial.scheduler(), taps, tests, runLimit(), items)));
-    }
+    traffic.stop();
+    calls = calls.or(() -> Optional.of(new CallSteps(trial.scheduler(), recorder())));
     calls
         .get()
         .learn(
@@ -229,18 +295,12 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     return settings.get(CommandWorkload.RECOVERY_LIMIT);
   }
 
-  /** The faults of a node's links also hit the tests that reach it from the host. */
   @Override
   public void taking(WalkStep step) {
-    Containers containers = (Containers) trial.deployment();
-    if (step instanceof WalkStep.Out out && out.way() == WalkStep.Way.CUT) {
-      out.nodes().forEach(node -> containers.hinderHost(node, true, 0));
-    } else if (step instanceof WalkStep.Slow slow && slow.part() == WalkStep.Part.LINKS) {
-      slow.nodes().forEach(node -> containers.hinderHost(node, false, slow.nanos()));
-    } else if (step instanceof WalkStep.Back || step instanceof WalkStep.Fast) {
-      (step instanceof WalkStep.Back ? step.nodes() : trial.deployment().cluster().nodes())
-          .forEach(node -> containers.hinderHost(node, false, 0));
+    if (!listener.wantsTraffic()) {
+      traffic.stop();
     }
+    moments.taking(step);
     if (!(step instanceof WalkStep.Wait)) {
       lateNanos = 0;
     }
@@ -252,29 +312,43 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     return lateNanos;
   }
 
-  /** Where downtime is forbidden and no clients write, a run of the tests must meet the stop. */
+  @Override
+  public void injecting(Runnable inject) {
+    moments.injecting(company(), inject);
+  }
+
   @Override
   public void stopping(String node, Runnable stop) {
-    Runnable counted =
-        () -> {
-          evidence.stops().began(node, now());
-          stop.run();
-        };
     if (items.isEmpty() && settings.get(CommandWorkload.NO_DOWNTIME) && tests.isIdle()) {
       evidence.aimedAtStop(baseline.orElseThrow().runNanos());
-      tests.run(
-          runLimit(),
-          Urgency.HIGH,
-          () -> trial.scheduler().schedule(now() + baseline.orElseThrow().runNanos() / 2, counted),
-          this::ranInFault);
+      moments.stopping(node, FaultMoments.Company.TESTS_AT_EACH_STOP, stop);
     } else {
-      counted.run();
+      moments.stopping(node, company(), stop);
     }
+  }
+
+  private FaultMoments.Company company() {
+    return mode != TrafficMode.OFF && items.isEmpty() && tests.isIdle() && listener.wantsTraffic()
+        ? FaultMoments.Company.TESTS_AT_FIRST_FAULT
+        : FaultMoments.Company.NOTHING;
+  }
+
+  private void amidTests(Runnable fault) {
+    tests.run(
+        runLimit(),
+        Urgency.HIGH,
+        () -> trial.scheduler().schedule(now() + baseline.orElseThrow().runNanos() / 2, fault),
+        this::ranInFault);
   }
 
   @Override
   public void stopped(String node) {
-    evidence.stopped(node);
+    moments.stopped(node);
+  }
+
+  @Override
+  public void repairing(String service) {
+    moments.repairing(service);
   }
 
   @Override
@@ -291,10 +365,15 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     tests.whenIdle(
         () -> {
           RecoveryRule rule = recovery(patience);
+          long endedNanos = trial.nemesis().changedAtNanos();
+          Consumer<RecoveryResult> rest =
+              judged ->
+                  judgeItems(
+                      judged, patience, all -> traffic.judge(all, endedNanos, limit(), then));
           follow(
               rule,
               patience == Patience.FIRST_LOOK ? Urgency.FOLLOWED : Urgency.HIGH,
-              result -> judgeCall(rule, result, judged -> judgeItems(judged, patience, then)));
+              result -> judgeCall(rule, result, rest));
         });
   }
 
@@ -349,13 +428,18 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   private void ranInFault(Observation run) {
     listener.observed(run);
     runsInFaults.add(run);
-    if (!suite.isOfHealth()) {
+    evidence.timeline().ran(run);
+    // A run that merely stands in for traffic makes further requests while the service is away.
+    if (!suite.isOfHealth()
+        && (mode == TrafficMode.OFF || settings.get(CommandWorkload.NO_DOWNTIME))) {
       evidence.stops().requestEnded(run.beganNanos(), tests::runsOn, run.testError());
     }
-    passedInFault |=
-        run.testError().isEmpty()
-            && !trial.nemesis().inForce().isEmpty()
-            && trial.nemesis().changedAtNanos() <= run.beganNanos();
+    if (run.testError().isEmpty()
+        && !trial.nemesis().inForce().isEmpty()
+        && trial.nemesis().changedAtNanos() <= run.beganNanos()) {
+      passedInFault = true;
+      evidence.passedWithout(ServiceFault.hitBy(trial.target(), newSteps()));
+    }
   }
 
   private void goOn(RecoveryResult plain, Patience patience, Runnable then) {
@@ -395,6 +479,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
    * are others. Tests on the host may enter any container, so they find idle ones.
    */
   private void runWhileDown() {
+    traffic.stop();
     Containers containers = (Containers) trial.deployment();
     List<String> running =
         containers.statuses().stream()
@@ -450,6 +535,11 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
                           RecoveryResult.Outcome.UNCLEAR,
                           "The search no longer needed this copy, and ended it early.")));
     }
+  }
+
+  @Override
+  public void stop() {
+    Optional.ofNullable(traffic).ifPresent(FaultTraffic::stop);
   }
 
   private boolean hasNewFaults() {
@@ -512,23 +602,40 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
 
   @Override
   public void observe(Urgency urgency, Consumer<Observation> then) {
-    tests.run(
-        runLimit(),
-        urgency,
-        () -> calls.ifPresent(CallSteps::checking),
-        run -> {
-          Optional<String> interference =
-              ((Containers) trial.deployment()).interference(baseline.isEmpty());
-          if (interference.isPresent()) {
-            endUnfit(interference.get());
-            return;
-          }
-          lastRunNanos = run.endedNanos() - run.beganNanos();
-          waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
-          Observation seen = run.with(exits.look());
-          calls.ifPresent(each -> each.checked(seen));
-          then.accept(seen);
-        });
+    if (baseline.isPresent() && hasNewFaults()) {
+      traffic.faultsEnded(trial.nemesis().changedAtNanos());
+    }
+    Optional<TrafficRecorder> recorder = source.recorder().filter(any -> setup.isEmpty());
+    recorder.ifPresent(TrafficRecorder::prepare);
+    setup
+        .orElse(tests)
+        .run(
+            runLimit(),
+            urgency,
+            () -> {
+              calls.ifPresent(CallSteps::checking);
+              recorder.ifPresent(TrafficRecorder::runBegins);
+            },
+            run -> {
+              Optional<String> interference =
+                  ((Containers) trial.deployment()).interference(baseline.isEmpty());
+              if (interference.isPresent()) {
+                endUnfit(interference.get());
+                return;
+              }
+              noteLength(run);
+              Observation seen = run.with(exits.look());
+              calls.ifPresent(each -> each.checked(seen));
+              recorder.ifPresent(each -> each.ran(seen));
+              firstStart.ifPresent(each -> each.observed(seen));
+              evidence.timeline().ran(seen);
+              then.accept(seen);
+            });
+  }
+
+  private void noteLength(Observation run) {
+    lastRunNanos = run.endedNanos() - run.beganNanos();
+    waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
   }
 
   private RecoveryResult tell(RecoveryResult plain) {
@@ -536,6 +643,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
         evidence.complete(
             plain, newSteps(), soundNanos, items, brokenCall().map(CallBreaker::seen));
     calls.ifPresent(CallSteps::markJudged);
+    moments.judged();
     listener.decided(result, trial.recorder().effectiveFaults() > soundFaults);
     soundFaults = trial.recorder().effectiveFaults();
     return result;
@@ -548,6 +656,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   private void record(RecoveryResult result) {
     if (!isOver) {
       isOver = true;
+      traffic.stop();
       history.recovered(result);
       driver.endTrial();
     }

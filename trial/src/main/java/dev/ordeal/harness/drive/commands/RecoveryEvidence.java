@@ -5,8 +5,11 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.recovery.BrokenCall;
 import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.recovery.FailedRun;
+import dev.ordeal.harness.recovery.FaultTimeline;
+import dev.ordeal.harness.recovery.FirstStartFailure;
 import dev.ordeal.harness.recovery.GracefulStops;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Outcomes;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryRule;
 import dev.ordeal.harness.recovery.Rule;
@@ -21,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Collects what a check sees beside the results of its tests, and adds that to its verdict. */
 final class RecoveryEvidence {
@@ -49,12 +53,22 @@ final class RecoveryEvidence {
 
   private String failedOutput = "";
   private boolean areTestsTooQuick;
+  private final FaultTimeline timeline;
+  private Optional<Outcomes> requests = Optional.empty();
+  private boolean hasStaleRequest;
+  private List<String> lostReads = List.of();
+  private Optional<FirstStartFailure> firstStart = Optional.empty();
+  private boolean hasStandby;
+
+  /** The services whose health checks passed when the stack was last seen broken and unaided. */
+  private Set<String> healthy = Set.of();
 
   RecoveryEvidence(RunningTrial trial, Settings settings) {
     this.trial = trial;
     forbidsDowntime = settings.get(CommandWorkload.NO_DOWNTIME);
     isStrict = settings.get(CommandWorkload.STRICT);
     containers = (Containers) trial.deployment();
+    timeline = new FaultTimeline(trial.target());
     stops =
         new GracefulStops(
             trial.deployment().trace().isPresent() ? SIMULATED_HEAD_START : REAL_HEAD_START);
@@ -64,8 +78,46 @@ final class RecoveryEvidence {
     return stops;
   }
 
-  void beforeFirstFault() {
-    network = Optional.of(new NetworkWatch(containers));
+  FaultTimeline timeline() {
+    return timeline;
+  }
+
+  /** Looks at the stack's connections, unless it has since the last fault. */
+  void beforeFault() {
+    network = network.or(() -> Optional.of(new NetworkWatch(containers)));
+  }
+
+  /** Hears that the tests have passed while these services were out. */
+  void passedWithout(List<String> services) {
+    hasStandby |= network.filter(watch -> watch.showsStandbyFor(services)).isPresent();
+  }
+
+  /**
+   * Hears what the repeated requests got.
+   *
+   * @param isAnyStale whether one of them failed to the end, although the tests passed again
+   */
+  void requestsSaw(Outcomes outcomes, boolean isAnyStale) {
+    requests = Optional.of(outcomes);
+    hasStaleRequest = isAnyStale;
+  }
+
+  void lostReads(List<String> descriptions) {
+    lostReads = descriptions;
+  }
+
+  void failedFirstStart(FirstStartFailure failure) {
+    firstStart = Optional.of(failure);
+    healthy = healthyNow();
+  }
+
+  private Set<String> healthyNow() {
+    Map<String, Boolean> all =
+        containers.statuses().stream()
+            .collect(
+                Collectors.toMap(
+                    Containers.Status::service, Containers.Status::isHealthy, Boolean::logicalAnd));
+    return all.keySet().stream().filter(all::get).collect(Collectors.toSet());
   }
 
   void stopped(String node) {
@@ -102,6 +154,9 @@ final class RecoveryEvidence {
     rule = Optional.of(recovery);
     failedOutput =
         recovery.lastUnaided().testError().isPresent() ? recovery.lastUnaided().output() : "";
+    if (next instanceof Rule.Restart && run.equals(recovery.lastUnaided())) {
+      healthy = healthyNow();
+    }
     if (next instanceof Rule.Restart) {
       network.ifPresent(watch -> watch.end(run.endedNanos()));
     } else if (!run.isGood()
@@ -137,6 +192,10 @@ final class RecoveryEvidence {
               trial.nemesis().changedAtNanos() - trial.nemesis().firstChangeSince(soundNanos)
                   >= LASTING_NANOS));
     }
+    if (hasStaleRequest) {
+      caveats.add(
+          "A repeated request kept failing after the tests had passed again, perhaps because its login or its data was gone. It is not counted from then on.");
+    }
     if (result.outcome().isFailure()) {
       caveats.addAll(containers.caveatsOfFailure());
     }
@@ -149,9 +208,18 @@ final class RecoveryEvidence {
             result.outcome().isPass() ? "" : plain.details().output() + failedOutput,
             List.copyOf(jobs),
             caveats,
-            result.outcome().isPass() ? plain.details().marks() : List.of(),
+            result.outcome().isPass() ? marks(plain) : List.of(),
             result.outcome().isPass() && isOfRecovery ? warnings(steps, call) : List.of(),
-            call.map(BrokenCall::hits).orElse(0));
+            call.map(BrokenCall::hits).orElse(0),
+            trial.nemesis().changedAtNanos() >= Math.max(1, soundNanos)
+                ? List.of(timeline.impact(faultNanos(soundNanos), steps, requests))
+                : List.of(),
+            hasStandby);
+    timeline.clear();
+    requests = Optional.empty();
+    hasStaleRequest = false;
+    lostReads = List.of();
+    hasStandby = false;
     isOfRecovery = false;
     stops.clear();
     discarded.clear();
@@ -161,9 +229,31 @@ final class RecoveryEvidence {
     return isStrict ? result.with(details).strictly() : result.with(details);
   }
 
+  private long faultNanos(long soundNanos) {
+    return firstStart
+        .map(FirstStartFailure::killedNanos)
+        .orElse(trial.nemesis().firstChangeSince(Math.max(1, soundNanos)));
+  }
+
+  private List<String> marks(RecoveryResult passed) {
+    List<String> marks = new ArrayList<>(passed.details().marks());
+    if (hasStandby) {
+      marks.add("standby");
+    }
+    if (!lostReads.isEmpty()) {
+      marks.add("data gone");
+    }
+    return marks;
+  }
+
   private List<Diagnosis> warnings(List<WalkStep> steps, Optional<BrokenCall> call) {
+    List<Diagnosis.Line> loss = new ArrayList<>();
+    lostReads.forEach(words -> loss.add(new Diagnosis.Line("read", words)));
+    if (!loss.isEmpty()) {
+      loss.addAll(DiscardedFiles.lines(trial.target(), discarded));
+    }
     return new Warnings(trial.target(), steps, call, containers.caveatsOfFailure())
-        .of(rule.orElseThrow(), stops);
+        .of(rule.orElseThrow(), stops, loss);
   }
 
   Map<String, List<Containers.LogEntry>> logs() {
@@ -180,20 +270,17 @@ final class RecoveryEvidence {
       Optional<BrokenCall> call) {
     FailedRun run =
         new FailedRun(
-            trial.target(),
-            steps,
-            trial.nemesis().firstChangeSince(soundNanos),
-            logs(),
-            discarded,
-            call,
-            result);
+            trial.target(), steps, faultNanos(soundNanos), logs(), discarded, call, result);
+    if (firstStart.isPresent()) {
+      return run.ofFirstStart(firstStart.get(), healthy, trial.scheduler().now());
+    }
     if (!result.details().diagnoses().isEmpty()) {
       return run.ofMissedEffect(trial.scheduler().now());
     }
     return switch (result.outcome()) {
       case LOST, DOUBLED -> run.ofItems(items.orElseThrow().wrong());
       case DOWNTIME -> run.ofStops(stops);
-      default -> run.ofRecovery(rule.orElseThrow(), network.flatMap(NetworkWatch::change));
+      default -> run.ofRecovery(rule.orElseThrow(), network.flatMap(NetworkWatch::change), healthy);
     };
   }
 }

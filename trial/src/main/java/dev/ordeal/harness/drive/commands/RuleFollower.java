@@ -22,6 +22,9 @@ final class RuleFollower {
 
     /** Returns the steps since the stack was last known to work. */
     List<WalkStep> newSteps();
+
+    /** Hears that the next steps restart a service to repair the stack, and are no fault. */
+    void repairing(String service);
   }
 
   private final RunningTrial trial;
@@ -89,6 +92,7 @@ final class RuleFollower {
       trial.scheduler().schedule(Math.max(trial.scheduler().now(), run.nanos()), then);
     } else if (next instanceof Rule.Restart restart) {
       List<String> nodes = ServicesTarget.nodesOf(trial.target(), restart.service());
+      check.repairing(restart.service());
       driver.take(
           List.of(new WalkStep.Out(WalkStep.Way.KILL, nodes), new WalkStep.Back(nodes)), then);
     } else {
@@ -97,6 +101,7 @@ final class RuleFollower {
           check.newSteps().stream()
               .filter(step -> !(step instanceof WalkStep.FailSuite))
               .filter(step -> !(step instanceof WalkStep.AwaitSuite))
+              .filter(step -> !(step instanceof WalkStep.InterruptStart))
               .map(WalkStep::action)
               .toList(),
           then);

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Runs the tests, or sends one of their requests again, while the taps of the stack follow. */
 final class RunRecorder {
@@ -29,7 +30,7 @@ final class RunRecorder {
   private final Scheduler scheduler;
   private final CallTaps taps;
   private final SuiteRunner tests;
-  private final Duration runLimit;
+  private final Supplier<Duration> runLimit;
   private final Optional<ItemClients> items;
   private final CallNames names = new CallNames();
   private final UsualAnswers usual = new UsualAnswers();
@@ -40,7 +41,7 @@ final class RunRecorder {
       Scheduler scheduler,
       CallTaps taps,
       SuiteRunner tests,
-      Duration runLimit,
+      Supplier<Duration> runLimit,
       Optional<ItemClients> items) {
     this.scheduler = scheduler;
     this.taps = taps;
@@ -74,13 +75,24 @@ final class RunRecorder {
     return run;
   }
 
+  /** Does the same, and also hears the calls until the run is {@link #end ended}. */
+  RecordedRun listenToCalls() {
+    RecordedRun run = new RecordedRun(names, Optional.empty(), scheduler::now);
+    hearCalls(run);
+    return run;
+  }
+
+  void detach() {
+    taps.detach();
+  }
+
   /** Hands in one item if the stack has such commands, and runs the tests. */
   void run(Optional<RecordedRun.Fault> fault, Urgency urgency, Consumer<Ended> then) {
     attach();
     RecordedRun run = new RecordedRun(names, fault, scheduler::now);
     Consumer<Observation> ended = seen -> then.accept(new Ended(run, seen));
     if (items.isEmpty()) {
-      tests.run(runLimit, urgency, () -> hearCalls(run), ended);
+      tests.run(runLimit.get(), urgency, () -> hearCalls(run), ended);
       return;
     }
     hearCalls(run);
@@ -90,7 +102,7 @@ final class RunRecorder {
         .writeOne(
             () -> {
               run.allowResends(true);
-              tests.run(runLimit, urgency, ended);
+              tests.run(runLimit.get(), urgency, ended);
             });
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.walk.WalkStep;
+import java.util.function.Consumer;
 
 /** Takes the steps of a walk that run the user's tests. */
 public interface StepRunner {
@@ -9,6 +10,17 @@ public interface StepRunner {
 
   /** Hears of each step of the walk before it is taken. */
   default void taking(WalkStep step) {}
+
+  /** Hears that a fault is about to be injected, which {@code inject} does. */
+  default void injecting(Runnable inject) {
+    inject.run();
+  }
+
+  /** Takes such a step, and describes its kill to {@code killed} as soon as that has happened. */
+  default void interruptStart(
+      WalkStep.InterruptStart step, Consumer<String> killed, Runnable then) {
+    throw new UnsupportedOperationException("only ordinary tests can judge a first start");
+  }
 
   /** Returns by how much a wait must be shorter, because the step before it has begun late. */
   default long lateNanos() {

@@ -25,6 +25,7 @@ final class SuiteRunner {
   private final Supplier<OptionalInt> ids;
   private final RecoveryListener turns;
   private final Deque<Runnable> queue = new ArrayDeque<>();
+  private int runs;
 
   /** Creates a runner; {@code ids} gives each command its {@code $ID}, if it needs one. */
   SuiteRunner(
@@ -69,6 +70,7 @@ final class SuiteRunner {
 
   private void runNow(long dueNanos, Duration limit, Consumer<Observation> then) {
     long began = scheduler.now();
+    runs++;
     runFrom(
         0,
         limit,
@@ -131,5 +133,10 @@ final class SuiteRunner {
 
   boolean isIdle() {
     return queue.isEmpty();
+  }
+
+  /** Returns how many runs have begun. */
+  int runs() {
+    return runs;
   }
 }

@@ -238,7 +238,8 @@ public final class Walker implements Walk.Position {
           (node, rest) -> actions.take(action, node, own, rest),
           then);
     } else if (trap.isEmpty() && (step.fault().isPresent() || step instanceof WalkStep.Reset)) {
-      faults.inject(step, then);
+      Runnable inject = () -> faults.inject(step, then);
+      commands.ifPresentOrElse(tests -> tests.injecting(inject), inject);
     } else if (step instanceof WalkStep.Back) {
       faults.back(step.nodes(), then);
 
@@ -253,6 +254,18 @@ public final class Walker implements Walk.Position {
       long until = trial.recorder().schedulerTime(later(pause.nanos()));
       ((SimulatedPrograms) trial.deployment()).pauseClients(until);
       trial.scheduler().schedule(until, then);
+    } else if (step instanceof WalkStep.InterruptStart start) {
+      List<String> victims = ServicesTarget.nodesOf(trial.target(), start.service());
+      commands
+          .orElseThrow()
+          .interruptStart(
+              start,
+              seen ->
+                  faults.note(
+                      WalkStep.InterruptStart.WORD,
+                      victims.isEmpty() ? List.of(start.service()) : victims,
+                      seen),
+              then);
     } else if (step instanceof WalkStep.BreakCall broken) {
       breakCall(broken, commands.orElseThrow(), then);
     } else if (step instanceof WalkStep.Run || step instanceof WalkStep.OfSuite) {

@@ -371,16 +371,27 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
         .map(
             nodes -> {
               ComposeService service = layout.nodes().get(nodes.get(0)).service();
-              return new Service(
-                  service.name(),
-                  nodes,
-                  !kinds.get(service.kind()).equals(nodes),
-                  service.restartPolicy().afterSuccess(),
-                  service.hasFixedAddress(),
-                  service.dependencies().stream().map(ComposeService.Dependency::service).toList(),
-                  stack.restartedWith(service.name()));
+              return service(service, nodes, !kinds.get(service.kind()).equals(nodes));
             })
         .toList();
+  }
+
+  @Override
+  public List<Service> jobServices() {
+    return jobs().stream()
+        .map(job -> service(stack.service(job, files()), List.of(), /* hasPeers= */ false))
+        .toList();
+  }
+
+  private Service service(ComposeService service, List<String> nodes, boolean hasPeers) {
+    return new Service(
+        service.name(),
+        nodes,
+        hasPeers,
+        service.restartPolicy().afterSuccess(),
+        service.hasFixedAddress(),
+        service.dependencies().stream().map(ComposeService.Dependency::service).toList(),
+        stack.restartedWith(service.name()));
   }
 
   @Override

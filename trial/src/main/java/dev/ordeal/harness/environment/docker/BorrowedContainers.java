@@ -178,7 +178,9 @@ final class BorrowedContainers {
       return false;
     }
     if (isJudgedByTests) {
-      note("Docker gave %s another address when it started again".formatted(loan.node()));
+      if (!loan.addresses().isEmpty()) {
+        note("Docker gave %s another address when it started again".formatted(loan.node()));
+      }
       loan.addresses().putAll(now);
       return false;
     }

@@ -5,7 +5,9 @@ import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.InterruptedStart;
 import dev.ordeal.harness.environment.RealTimeLoop;
+import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.local.link.Traffic;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -59,6 +62,7 @@ final class BorrowedDeployment implements Deployment, Containers {
 
   private volatile Optional<DockerCallTaps> taps = Optional.empty();
 
+  private final List<Runnable> closers = new CopyOnWriteArrayList<>();
   private final RealTimeLoop loop = new RealTimeLoop();
 
   /** When the collected logs begin. Containers older than the trial may have months of logs. */
@@ -167,9 +171,34 @@ final class BorrowedDeployment implements Deployment, Containers {
               new DockerCallTaps(
                   containers.stream()
                       .filter(each -> !tests.equals(Optional.of(each.service())))
-                      .toList()));
+                      .toList(),
+                  List.of()));
     }
     return taps.get();
+  }
+
+  @Override
+  public RequestSender sender(Set<String> services) throws EnvironmentException {
+    DockerRequestSender sender =
+        new DockerRequestSender(
+            containers.stream().filter(each -> services.contains(each.service())).toList());
+    closers.add(sender::close);
+    sender.open();
+    return sender;
+  }
+
+  @Override
+  public InterruptedStart interruptStart(String service, int call) {
+    DockerInterruptedStart start =
+        new DockerInterruptedStart(
+            new DockerInterruptedStart.Aim(service, call),
+            commands.orElseThrow(),
+            containers,
+            each ->
+                each.node().map(processes::get).ifPresentOrElse(NodeContainer::kill, each::kill),
+            loop::now);
+    closers.add(start::close);
+    return start;
   }
 
   @Override
@@ -371,6 +400,7 @@ final class BorrowedDeployment implements Deployment, Containers {
   @Override
   public void close() throws EnvironmentException {
     taps.ifPresent(DockerCallTaps::close);
+    closers.forEach(Runnable::run);
     exits.close();
     cluster.close();
     try {

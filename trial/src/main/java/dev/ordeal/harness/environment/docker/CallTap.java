@@ -32,6 +32,12 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
   private static final int PATIENCE_SECONDS = 30;
   private static final HexFormat HEX = HexFormat.of();
 
+  /** Whether the program sees the calls that its network receives, or only sends its own. */
+  enum Mode {
+    TAP,
+    SEND
+  }
+
   /** Decides about a call from an address. */
   interface Decider {
     CallTaps.Decision decide(CallTaps.Handle call, String address, byte[] beginning);
@@ -53,14 +59,14 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
   }
 
   /** Starts the program in a helper container, and waits until it sees all calls. */
-  void start(DockerClient client, String helper) throws EnvironmentException {
+  void start(DockerClient client, String helper, Mode mode) throws EnvironmentException {
     String exec =
         client
             .execCreateCmd(helper)
             .withAttachStdin(true)
             .withAttachStdout(true)
             .withAttachStderr(true)
-            .withCmd("ordeal-calls")
+            .withCmd("ordeal-calls", mode.name().toLowerCase(Locale.ROOT))
             .exec()
             .getId();
     client.execStartCmd(exec).withStdIn(commands).exec(this);
@@ -101,7 +107,7 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
     String id = "own" + sent.incrementAndGet();
     observers.put(id, observer);
     commands.add("send %s %s %s %s".formatted(id, address, port, HEX.formatHex(request)));
-    return new Call(service, port, /* isFirst= */ true, id, commands);
+    return new Call(service, port, /* isFirst= */ true, id, this);
   }
 
   @Override
@@ -125,8 +131,7 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
     switch (words[0]) {
       case "call" -> {
         Call call =
-            new Call(
-                service, Integer.parseInt(words[3]), words[4].equals("first"), words[1], commands);
+            new Call(service, Integer.parseInt(words[3]), words[4].equals("first"), words[1], this);
         CallTaps.Decision decision = decider.decide(call, words[2], HEX.parseHex(words[5]));
         if (!decision.equals(CallTaps.Decision.PASS)) {
           observers.put(call.id(), decision.observer());
@@ -153,16 +158,25 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
     super.close();
   }
 
-  private record Call(String service, int port, boolean isFirst, String id, Commands commands)
+  void stop() {
+    try {
+      close();
+    } catch (IOException e) {
+      // The program ends with its helper.
+    }
+  }
+
+  private record Call(String service, int port, boolean isFirst, String id, CallTap tap)
       implements CallTaps.Handle {
     @Override
     public void detachClient() {
-      commands.add("detach " + id);
+      tap.commands.add("detach " + id);
     }
 
     @Override
     public void end() {
-      commands.add("end " + id);
+      tap.commands.add("end " + id);
+      tap.observers.remove(id);
     }
   }
 

@@ -1,7 +1,9 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.HealthState;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import dev.ordeal.harness.environment.Containers;
@@ -13,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -110,7 +113,18 @@ record CommandContainer(
             ? Duration.between(Instant.parse(state.getStartedAt()), Instant.now()).toNanos()
             : 0;
     return new Containers.Status(
-        service, life, Math.max(0, upNanos), state.getExitCodeLong().intValue(), known);
+        service,
+        life,
+        Math.max(0, upNanos),
+        state.getExitCodeLong().intValue(),
+        known,
+        life == Containers.Life.RUNNING && isHealthy(state.getHealth()));
+  }
+
+  private static boolean isHealthy(HealthState health) {
+    return health != null
+        && "healthy".equals(health.getStatus())
+        && Objects.requireNonNullElse(health.getFailingStreak(), 0) == 0;
   }
 
   /** Returns nothing while it is being replaced, or if that has failed. */
@@ -179,6 +193,15 @@ record CommandContainer(
       return Optional.empty();
     }
     return Optional.of(new Containers.Traffic(service, addresses(), sockets, attempts));
+  }
+
+  /** Kills it without the stop signal. The engine answers once it has ended. */
+  void kill() {
+    try {
+      client.killContainerCmd(id).exec();
+    } catch (ConflictException endedAlready) {
+      // A job may end without waiting for the reply to its last call.
+    }
   }
 
   void stop() {

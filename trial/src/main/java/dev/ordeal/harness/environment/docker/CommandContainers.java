@@ -36,6 +36,7 @@ final class CommandContainers implements AutoCloseable {
   private final Object replacing = new Object();
   private final Optional<TestSuite> suite;
   private final Map<String, String> nextImages;
+  private final List<String> jobs;
   private volatile Optional<ContainerReplacer> replacer = Optional.empty();
   private Optional<HostCommands> host = Optional.empty();
   private Optional<String> holder = Optional.empty();
@@ -49,6 +50,7 @@ final class CommandContainers implements AutoCloseable {
       throws EnvironmentException {
     this.suite = stack.flatMap(ServicesTarget::suite);
     this.nextImages = stack.map(ServicesTarget::nextImages).orElse(Map.of());
+    this.jobs = stack.map(ServicesTarget::jobs).orElse(List.of());
     this.project = project;
     this.helpers = helpers;
     try {
@@ -125,6 +127,19 @@ final class CommandContainers implements AutoCloseable {
     synchronized (replacing) {
       return replacer.map(ContainerReplacer::complaints).orElse(List.of());
     }
+  }
+
+  /** Returns the services as Compose has got them. */
+  Stack stack() {
+    return replacer.orElseThrow().stack();
+  }
+
+  List<String> jobs() {
+    return jobs;
+  }
+
+  void start(List<String> services) throws EnvironmentException {
+    replacer.orElseThrow().start(services);
   }
 
   void leaveIdle(List<String> services) {

@@ -287,13 +287,18 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
    * @param engine the engine to use; Compose's other commands here ask none
    * @param progress receives each line of Compose's progress output
    */
-  void up(EngineEndpoint engine, String project, ComposeConfig config, Consumer<String> progress)
+  void up(
+      EngineEndpoint engine,
+      String project,
+      ComposeConfig config,
+      boolean onlyCreates,
+      Consumer<String> progress)
       throws EnvironmentException {
     Ran ran =
         run(
             folder(),
             readingInput(project),
-            List.of("up", "--detach", "--build"),
+            List.of("up", onlyCreates ? "--no-start" : "--detach", "--build"),
             engine.variables(),
             config.root().toString(),
             progress);
@@ -326,7 +331,7 @@ public record ComposeFile(List<Path> files, List<String> leftOut, List<String> a
             line -> {});
     if (ran.code != 0) {
       throw new EnvironmentException(
-          "Compose cannot replace service %s: %s"
+          "Compose cannot bring up service %s: %s"
               .formatted(String.join(", ", services), ran.complaint()));
     }
   }

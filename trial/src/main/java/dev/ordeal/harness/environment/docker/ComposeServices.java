@@ -49,7 +49,7 @@ final class ComposeServices {
   private final List<String> shared;
 
   /** Present if ordinary tests judge the stack. */
-  private final Optional<StackCopies> stackCopies;
+  private final Optional<StackCopies.Launch> stackCopy;
 
   /** The file's services without those of inactive profiles; known once the nodes are counted. */
   private Set<String> active = Set.of();
@@ -65,8 +65,8 @@ final class ComposeServices {
    *
    * @throws IllegalArgumentException with one line if they contradict each other
    */
-  ComposeServices(Map<String, Object> given, Optional<StackCopies> stackCopies) {
-    this.stackCopies = stackCopies;
+  ComposeServices(Map<String, Object> given, Optional<StackCopies.Launch> stackCopy) {
+    this.stackCopy = stackCopy;
     SETTINGS.stream().filter(given::containsKey).forEach(key -> settings.put(key, given.get(key)));
     List<String> files = words(DockerEnvironment.COMPOSE);
     file =
@@ -169,7 +169,7 @@ final class ComposeServices {
           .borrow(containers, Optional.empty(), List.of());
     }
     OwnProject own = OwnProject.next(engine.client());
-    stackCopies.ifPresent(all -> all.add(own));
+    stackCopy.ifPresent(launch -> launch.copies().add(own));
     Optional<CommandContainers> commands = Optional.empty();
     try {
       HelperContainers helpers =
@@ -179,7 +179,8 @@ final class ComposeServices {
       }
       List<String> notes =
           start(file.get(), engine.endpoint().orElseThrow(), own, helpers, commands, progress);
-      for (String job : stack.map(ServicesTarget::jobs).orElse(List.of())) {
+      for (String job :
+          stack.filter(any -> !onlyCreates()).map(ServicesTarget::jobs).orElse(List.of())) {
         own.awaitEnd(job, target.startLimit(), progress);
         if (commands.isPresent() && !optional.contains(job) && own.hasFailed(job)) {
           throw EnvironmentException.neverReady("the job " + job + " has failed");
@@ -205,6 +206,10 @@ final class ComposeServices {
           ? EnvironmentException.neverReady(words)
           : new EnvironmentException(words, why);
     }
+  }
+
+  private boolean onlyCreates() {
+    return stackCopy.filter(StackCopies.Launch::onlyCreates).isPresent();
   }
 
   private void refuseToEmptyTmpfs(Engine engine, ClusterPlan plan, List<ContainerState> containers)
@@ -246,7 +251,7 @@ final class ComposeServices {
       users.get().refuseIfRunning(written);
     }
     if (usesHost) {
-      commands.get().holdPorts(stackCopies.orElseThrow(), written);
+      commands.get().holdPorts(stackCopy.orElseThrow().copies(), written);
     }
     StackIsolation isolation =
         new StackIsolation(
@@ -275,7 +280,12 @@ final class ComposeServices {
       commands
           .get()
           .openToHost(
-              compose, config, written, users.orElseThrow(), engine, stackCopies.orElseThrow());
+              compose,
+              config,
+              written,
+              users.orElseThrow(),
+              engine,
+              stackCopy.orElseThrow().copies());
     }
     ObjectNode started = config.root().withObjectProperty("services").retain(active);
     // Other tests would run once beside those that judge.
@@ -287,7 +297,12 @@ final class ComposeServices {
     if (commands.isPresent()) {
       commands.get().prepare(compose, config, engine);
     }
-    compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
+    compose.up(
+        engine,
+        own.name(),
+        config,
+        onlyCreates(),
+        line -> progress.at("starting " + compose, line));
     return Stream.of(compose.notes(), copies.note().stream().toList(), inactive.notes())
         .flatMap(List::stream)
         .toList();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.stack.VolumeMount;
 import dev.ordeal.harness.target.IdleProgram;
 import java.io.IOException;
@@ -121,6 +122,15 @@ final class ContainerReplacer {
   /** Returns how Compose starts a new container that needs more than the engine gives it. */
   Optional<Runnable> firstStart(String name) {
     return Optional.ofNullable(unstarted.remove(name)).map(service -> () -> start(name, service));
+  }
+
+  Stack stack() {
+    return Stack.of(config.root());
+  }
+
+  /** Starts the containers that these services have, whatever they depend on. */
+  void start(List<String> services) throws EnvironmentException {
+    file.upOnly(engine, project.name(), config, List.of("--detach", "--no-recreate"), services);
   }
 
   private void start(String name, String service) {

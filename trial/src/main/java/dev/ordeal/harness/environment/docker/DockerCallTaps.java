@@ -1,9 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
-import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.EnvironmentException;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +27,16 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
 
   private volatile Listener listener = (call, caller, beginning) -> Decision.PASS;
 
-  DockerCallTaps(List<CommandContainer> containers) {
+  private final List<CommandContainer> callers;
+
+  /**
+   * Prepares the taps of some containers.
+   *
+   * @param callers further containers whose calls are known as theirs, whenever they start
+   */
+  DockerCallTaps(List<CommandContainer> containers, List<CommandContainer> callers) {
     this.containers = containers;
+    this.callers = callers;
   }
 
   @Override
@@ -47,17 +53,11 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
   private static Optional<Start> start(CommandContainer container) {
     return container
         .present()
-        .filter(DockerCallTaps::runs)
-        .map(
+        .flatMap(
             found ->
-                new Start(
-                    found.getState().getStartedAt(), List.copyOf(Loan.addresses(found).values())))
+                Loan.started(found)
+                    .map(time -> new Start(time, List.copyOf(Loan.addresses(found).values()))))
         .filter(start -> !start.addresses().isEmpty());
-  }
-
-  private static boolean runs(InspectContainerResponse container) {
-    return Boolean.TRUE.equals(container.getState().getRunning())
-        && !Boolean.TRUE.equals(container.getState().getRestarting());
   }
 
   private Optional<EnvironmentException> follow(CommandContainer container) {
@@ -91,27 +91,30 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
     CallTap tap =
         new CallTap(
             container.service(),
-            (call, address, beginning) ->
-                listener.heard(call, Optional.ofNullable(services.get(address)), beginning));
+            (call, address, beginning) -> listener.heard(call, serviceAt(address), beginning));
     attached.put(container, new Attached(start, helper, tap));
-    tap.start(container.client(), helper);
+    tap.start(container.client(), helper, CallTap.Mode.TAP);
+  }
+
+  private Optional<String> serviceAt(String address) {
+    if (!services.containsKey(address)) {
+      callers.forEach(each -> each.addresses().forEach(own -> services.put(own, each.service())));
+    }
+    return Optional.ofNullable(services.get(address));
+  }
+
+  @Override
+  public void detach() {
+    containers.forEach(this::detach);
   }
 
   private void detach(CommandContainer container) {
     Optional.ofNullable(attached.remove(container))
         .ifPresent(
             old -> {
-              stop(old.tap());
+              old.tap().stop();
               DockerCleanup.attempt(old.helper(), () -> container.helpers().remove(old.helper()));
             });
-  }
-
-  private static void stop(CallTap tap) {
-    try {
-      tap.close();
-    } catch (IOException e) {
-      // Its program ends with its helper.
-    }
   }
 
   private List<CallTap> taps() {
@@ -143,6 +146,6 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
   /** Ends the programs. Their helpers are removed with the trial. */
   @Override
   public void close() {
-    taps().forEach(DockerCallTaps::stop);
+    taps().forEach(CallTap::stop);
   }
 }

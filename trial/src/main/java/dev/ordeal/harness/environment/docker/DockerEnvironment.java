@@ -64,7 +64,7 @@ public final class DockerEnvironment implements Environment {
   private final Optional<ComposeServices> compose;
 
   private final Optional<NodeEvents> events;
-  private final Optional<StackCopies> copies;
+  private final Optional<StackCopies.Launch> copies;
   private List<Engine> engines;
 
   /** Creates the environment; it searches for an engine on first use. */
@@ -86,7 +86,7 @@ public final class DockerEnvironment implements Environment {
         Optional.empty());
   }
 
-  DockerEnvironment(StackCopies copies) {
+  DockerEnvironment(StackCopies.Launch copies) {
     this(
         List.of(NodeAccess.Route.values()),
         List.of(),
@@ -100,7 +100,7 @@ public final class DockerEnvironment implements Environment {
       List<EngineAddress> addresses,
       Optional<ComposeServices> compose,
       Optional<NodeEvents> events,
-      Optional<StackCopies> copies) {
+      Optional<StackCopies.Launch> copies) {
     this.copies = copies;
     this.events = events;
     this.compose = compose;

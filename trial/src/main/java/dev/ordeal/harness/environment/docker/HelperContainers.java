@@ -57,6 +57,12 @@ final class HelperContainers {
         command);
   }
 
+  /** Starts an idle container with an address of its own in a network; returns its id. */
+  String in(String network) {
+    return start(
+        HostConfig.newHostConfig().withNetworkMode(network), "any", List.of("sleep", "infinity"));
+  }
+
   /** Starts a container that only occupies the next free address of a network; returns its id. */
   String occupy(String network, String node) {
     return areOccupiersSilent

@@ -124,7 +124,11 @@ record Loan(
    * network.
    */
   Optional<String> started() {
-    InspectContainerResponse.ContainerState state = inspect().getState();
+    return started(inspect());
+  }
+
+  static Optional<String> started(InspectContainerResponse container) {
+    InspectContainerResponse.ContainerState state = container.getState();
     boolean runs =
         Boolean.TRUE.equals(state.getRunning()) && !Boolean.TRUE.equals(state.getRestarting());
     return runs ? Optional.of(state.getStartedAt()) : Optional.empty();

@@ -26,9 +26,17 @@ public final class StackCopies implements AutoCloseable {
     this.isAlone = isAlone;
   }
 
-  /** Returns the environment of one more copy. */
-  public Environment environment() {
-    return new DockerEnvironment(this);
+  /** How one more copy is launched. */
+  record Launch(StackCopies copies, boolean onlyCreates) {}
+
+  /**
+   * Returns the environment of one more copy.
+   *
+   * @param onlyCreates whether its trial starts the containers, so as to interrupt their first
+   *     start
+   */
+  public Environment environment(boolean onlyCreates) {
+    return new DockerEnvironment(new Launch(this, onlyCreates));
   }
 
   /** Has each later copy run alone, and returns whether that gives it names that earlier lacked. */

@@ -29,6 +29,7 @@ final class HealthMonitor {
   private Health health = Health.STARTING;
   private int failures;
   private boolean stopped;
+  private boolean isSkipped;
 
   HealthMonitor(SimulationLoop loop, Host host, ImageConfig.HealthCheck check) {
     this.loop = loop;
@@ -40,6 +41,11 @@ final class HealthMonitor {
 
   Health health() {
     return health;
+  }
+
+  /** Returns whether the check still runs, and has passed the last time. */
+  boolean passes() {
+    return !isSkipped && health == Health.HEALTHY && failures == 0;
   }
 
   /** Returns the last words of the last check. */
@@ -64,7 +70,8 @@ final class HealthMonitor {
   }
 
   private void run() {
-    if (stopped || (health == Health.HEALTHY && loop.tryShortcut())) {
+    isSkipped = !stopped && health == Health.HEALTHY && loop.tryShortcut();
+    if (stopped || isSkipped) {
       return;
     }
     if (host.isPaused()) {

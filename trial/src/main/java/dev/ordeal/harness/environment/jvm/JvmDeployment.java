@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.InterruptedStart;
 import dev.ordeal.harness.environment.NodeFiles;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.Shortcut;
@@ -99,6 +100,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final Map<String, Path> ownAssertions;
   private final Set<String> suspects = new LinkedHashSet<>();
   private OptionalLong firstReadyAt = OptionalLong.empty();
+  private Optional<SimulatedInterruptedStart> interruptedStart = Optional.empty();
   private boolean closed;
 
   private boolean spinsFail = true;
@@ -480,7 +482,18 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public void watch(Predicate<ProgramEvent> listener) {
-    simulation.watch(listener);
+    simulation.watch(
+        event -> {
+          boolean isKilled = interruptedStart.isPresent() && interruptedStart.get().hear(event);
+          return listener.test(event) || isKilled;
+        });
+  }
+
+  @Override
+  public InterruptedStart interruptStart(String service, int call) {
+    interruptedStart =
+        Optional.of(new SimulatedInterruptedStart(loop, compose.orElseThrow(), service, call));
+    return interruptedStart.get();
   }
 
   @Override

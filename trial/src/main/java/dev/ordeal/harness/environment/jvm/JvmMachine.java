@@ -175,7 +175,12 @@ final class JvmMachine implements Machine {
             ? Containers.Life.RUNNING
             : restarts.isPending() ? Containers.Life.RESTARTING : Containers.Life.STOPPED;
     return new Containers.Status(
-        service, life, loop.now() - restarts.startedAt(), exitCode, List.copyOf(crashes.values()));
+        service,
+        life,
+        loop.now() - restarts.startedAt(),
+        exitCode,
+        List.copyOf(crashes.values()),
+        runs() && health.filter(HealthMonitor::passes).isPresent());
   }
 
   Optional<String> restartsInWords() {

@@ -35,8 +35,21 @@ public record Answer(int status, List<String> tokens, boolean isWhole) {
   private static final Pattern WORD =
       Pattern.compile("[A-Z_.:-]{1,40}+|[A-Z]?[a-z_.:-]{1,40}+(?:[A-Z][a-z_.:-]{2,20}+){0,4}+");
 
+  /** Returns whether these bytes are an HTTP answer whose length says that nothing is missing. */
+  public static boolean isWhole(String bytes) {
+    Matcher head = HEAD.matcher(bytes);
+    if (!head.find()) {
+      return false;
+    }
+    return header(head.group(2), "transfer-encoding").isPresent()
+        ? bytes.endsWith("0\r\n\r\n")
+        : header(head.group(2), "content-length")
+            .map(length -> length.equals(Integer.toString(bytes.length() - head.end())))
+            .orElse(List.of("204", "304").contains(head.group(1)));
+  }
+
   /** Reads an answer, unless it is no HTTP or has an encoding that Java does not know. */
-  static Optional<Answer> of(byte[] bytes) {
+  public static Optional<Answer> of(byte[] bytes) {
     String text = new String(bytes, ISO_8859_1);
     Matcher head = HEAD.matcher(text);
     if (!head.find()) {
@@ -46,16 +59,14 @@ public record Answer(int status, List<String> tokens, boolean isWhole) {
     String headers = head.group(2);
     String raw = text.substring(head.end());
     boolean isChunked = header(headers, "transfer-encoding").isPresent();
-    boolean isWhole =
-        isChunked
-            ? raw.endsWith("0\r\n\r\n")
-            : header(headers, "content-length")
-                .map(length -> length.equals(Integer.toString(raw.length())))
-                .orElse(status == 204 || status == 304);
     String location = header(headers, "location").orElse("");
     return decoded(isChunked ? unchunked(raw) : raw, header(headers, "content-encoding"))
-        .map(body -> TOKEN.matcher(location + " " + body).results().map(MatchResult::group))
-        .map(tokens -> new Answer(status, tokens.toList(), isWhole));
+        .map(body -> tokensOf(location + " " + body))
+        .map(tokens -> new Answer(status, tokens, isWhole(text)));
+  }
+
+  static List<String> tokensOf(String text) {
+    return TOKEN.matcher(text).results().map(MatchResult::group).toList();
   }
 
   private static Optional<String> header(String headers, String name) {
@@ -105,7 +116,8 @@ public record Answer(int status, List<String> tokens, boolean isWhole) {
     return status == 429;
   }
 
-  Set<String> words() {
+  /** Returns the tokens that are unlikely to be ids or times. */
+  public Set<String> words() {
     return tokens.stream().filter(WORD.asMatchPredicate()).collect(Collectors.toSet());
   }
 

@@ -87,6 +87,10 @@ public final class CallNames {
     return HTTP.matcher(new String(beginning, ISO_8859_1)).find();
   }
 
+  static boolean isOfHttp(String name) {
+    return HTTP.matcher(name).find();
+  }
+
   synchronized String of(byte[] beginning) {
     String text = new String(beginning, ISO_8859_1);
     Matcher request = HTTP.matcher(text);

@@ -1,6 +1,9 @@
 package dev.ordeal.harness.recovery.calls;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.walk.Call;
 import java.io.ByteArrayOutputStream;
 import java.util.HashSet;
@@ -53,11 +56,27 @@ public final class Exchange implements CallTaps.Observer {
     return taps.send(service, port, sent.toByteArray(), follower);
   }
 
+  /** Sends its bytes again, on a way that outlasts faults. */
+  public Optional<CallTaps.Handle> resend(RequestSender sender, CallTaps.Observer observer) {
+    return sender.send(service, port, sent.toByteArray(), observer);
+  }
+
+  public String service() {
+    return service;
+  }
+
+  /** Returns the words and numbers of the request and of its answer. */
+  public Set<String> tokens() {
+    Set<String> all = new HashSet<>(Answer.tokensOf(sent.toString(ISO_8859_1)));
+    answer().map(Answer::tokens).ifPresent(all::addAll);
+    return all;
+  }
+
   public Call.Request request() {
     return request;
   }
 
-  boolean isRead() {
+  public boolean isRead() {
     return request.name().startsWith("GET ") || request.name().startsWith("HEAD ");
   }
 

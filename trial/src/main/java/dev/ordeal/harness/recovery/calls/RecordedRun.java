@@ -7,13 +7,16 @@ import dev.ordeal.harness.walk.Call;
 import dev.ordeal.report.search.CallFault;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Follows the requests and calls of one run of the tests, and breaks at most one call. Thread-safe.
@@ -208,7 +211,38 @@ public final class RecordedRun implements CallTaps.Listener {
     return calls.size() >= MOST;
   }
 
-  synchronized List<Exchange> requests() {
+  public synchronized boolean causesCalls(Exchange request) {
+    return !callsOf(request).isEmpty();
+  }
+
+  private List<Call> callsOf(Exchange request) {
+    return calls.stream()
+        .filter(each -> each.exchange().equals(Optional.of(request)))
+        .map(SeenCall::inRun)
+        .toList();
+  }
+
+  /**
+   * Returns the services that work on a request from its beginning to its end: the one that has
+   * received it, and each that a proxy hands it on to. A proxy makes just one call, and its callee
+   * speaks HTTP or makes calls in turn.
+   */
+  public synchronized Set<String> servers(Exchange request) {
+    Map<String, List<Call>> byCaller =
+        callsOf(request).stream().collect(Collectors.groupingBy(Call::caller));
+    Set<String> servers = new HashSet<>();
+    for (String next = request.service(); servers.add(next); ) {
+      List<Call> own = byCaller.getOrDefault(next, List.of());
+      if (own.size() == 1
+          && (CallNames.isOfHttp(own.get(0).name())
+              || byCaller.containsKey(own.get(0).dependency()))) {
+        next = own.get(0).dependency();
+      }
+    }
+    return servers;
+  }
+
+  public synchronized List<Exchange> requests() {
     return List.copyOf(requests);
   }
 

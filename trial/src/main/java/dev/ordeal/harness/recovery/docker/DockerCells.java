@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -35,6 +36,18 @@ public final class DockerCells {
           ServiceFault.FAILOVER,
           ServiceFault.SLOW);
 
+  /** The columns of a search without {@code --nemesis}. Those that find the most come first. */
+  private static final List<ServiceFault> DEFAULT =
+      List.of(
+          ServiceFault.FAILOVER,
+          ServiceFault.OUTAGE,
+          ServiceFault.FIRST_START,
+          ServiceFault.PAUSE,
+          ServiceFault.RESTART,
+          ServiceFault.NEW_ADDRESS,
+          ServiceFault.REPLACE,
+          ServiceFault.KILL);
+
   private DockerCells() {}
 
   /**
@@ -47,11 +60,7 @@ public final class DockerCells {
         RecoveryTrials.of(
                 target,
                 ServiceFault.needing(space.faults()).stream()
-                    .filter(
-                        column ->
-                            !List.of(ExplorationSpace.MAIN, ExplorationSpace.DEFAULT)
-                                    .contains(space.nemesis())
-                                || RecoveryTable.MAIN_FAULTS.contains(column.words()))
+                    .filter(column -> isAsked(column, space.nemesis()))
                     .toList())
             .without(cell -> obstacle(cell, target));
     List<Cell> cells = new ArrayList<>(all.cells());
@@ -93,6 +102,18 @@ public final class DockerCells {
         all.leftOut());
   }
 
+  private static boolean isAsked(ServiceFault column, String nemesis) {
+    return switch (nemesis) {
+      case ExplorationSpace.MAIN -> isMain(column);
+      case ExplorationSpace.DEFAULT -> DEFAULT.contains(column);
+      default -> true;
+    };
+  }
+
+  private static boolean isMain(ServiceFault column) {
+    return RecoveryTable.MAIN_FAULTS.contains(column.words());
+  }
+
   private static Optional<String> obstacle(Cell cell, ComposeTarget target) {
     String service = cell.service().name();
     if (SIMULATED.contains(cell.fault())) {
@@ -108,15 +129,25 @@ public final class DockerCells {
   }
 
   /**
-   * Returns the first cells of a table, the most telling first. Outages find the most and take the
-   * longest, and more can get stuck after a fault of a service that others need.
+   * Returns the first cells of a table, the most telling first. More can get stuck after a fault of
+   * a service that others need.
+   *
+   * @param hasTimeLimit whether the cells that a pass needs must come before all others
    */
-  public static List<Cell> inOrder(RecoveryTrials trials, Stack stack, long most) {
+  public static List<Cell> inOrder(
+      RecoveryTrials trials, Stack stack, long most, boolean hasTimeLimit) {
+    Predicate<Cell> isUnneeded = cell -> stack.needing(cell.service().name()).isEmpty();
+    Predicate<Cell> canWait =
+        cell ->
+            !isMain(cell.fault())
+                && (hasTimeLimit || (isUnneeded.test(cell) && !cell.isFirstStart()));
     return trials.cells().stream()
         .limit(most)
         .sorted(
-            Comparator.comparing((Cell cell) -> cell.fault() != ServiceFault.OUTAGE)
-                .thenComparing(cell -> stack.needing(cell.service().name()).isEmpty()))
+            Comparator.comparing(canWait::test)
+                .thenComparing(cell -> !DEFAULT.contains(cell.fault()))
+                .thenComparing(cell -> DEFAULT.indexOf(cell.fault()))
+                .thenComparing(isUnneeded::test))
         .toList();
   }
 

@@ -17,6 +17,7 @@ import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.recovery.table.Job;
 import dev.ordeal.harness.recovery.table.Place;
 import dev.ordeal.harness.recovery.table.Report;
+import dev.ordeal.harness.recovery.traffic.TrafficMode;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
@@ -25,6 +26,7 @@ import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -126,17 +128,38 @@ public record DockerPlace(
     return new Room(1, 1, Optional.of(oneCopy(why)));
   }
 
-  public Scenario scenario(List<WalkStep> steps) {
+  private Scenario scenario(List<WalkStep> steps) {
     return new Scenario(plan, List.of(), List.of(), Optional.empty()).withSteps(steps);
+  }
+
+  /**
+   * Returns the scenario that repeats a job. Broken calls and undisturbed trials have no traffic.
+   */
+  public Scenario scenario(Job job) {
+    Scenario usual = scenario(job.steps());
+    if (job instanceof Job.OfCell trial && trial.kind() != Job.Kind.UNDISTURBED) {
+      return usual;
+    }
+    WorkloadPlan workload = plan.workload();
+    return usual.with(
+        usual
+            .plan()
+            .change()
+            .workload(
+                workload.with(workload.settings().with(CommandWorkload.TRAFFIC, TrafficMode.OFF)))
+            .plan());
   }
 
   @Override
   public void run(Work work) throws TrialException, IOException {
     Copy copy = new Copy(work);
     List<WalkStep> all =
-        trials.cells().isEmpty()
-            ? List.of(new WalkStep.AwaitSuite())
-            : trials.inTurn(trials.cells());
+        work.firstStart()
+            .map(Job::steps)
+            .orElse(
+                trials.ofRunningStack().isEmpty()
+                    ? List.of(new WalkStep.AwaitSuite())
+                    : trials.inTurn(trials.ofRunningStack()));
     DockerTrial.Ended ended = DockerTrial.run(scenario(all), copy, copies);
     if (ended.run().isPresent() && !copy.taken.isEmpty()) {
       RunDirectory run = ended.run().get().run();
@@ -146,6 +169,9 @@ public record DockerPlace(
     }
     if (!copy.hasStarted) {
       work.failedToStart(ended.result());
+    }
+    if (work.firstStart().isPresent() && ended.run().isEmpty()) {
+      copy.results.add(ended.result());
     }
     copy.job
         .filter(any -> !copy.results.isEmpty())
@@ -165,6 +191,13 @@ public record DockerPlace(
     Copy(Work work) {
       super(work);
       this.work = work;
+      work.firstStart().ifPresent(this::begin);
+    }
+
+    @Override
+    public boolean wantsTraffic() {
+      return !(job.orElse(null) instanceof Job.OfCell trial
+          && trial.kind() == Job.Kind.UNDISTURBED);
     }
 
     @Override
@@ -193,9 +226,14 @@ public record DockerPlace(
           passed -> work.learn(new Report(passed, results, tookEffect, Optional.empty())));
       results = new ArrayList<>();
       tookEffect = false;
-      job = work.next();
-      job.ifPresent(next -> rest.addAll(next.steps()));
-      if (job.filter(Job.OfFault.class::isInstance).isPresent()) {
+      job = Optional.empty();
+      work.next().ifPresent(this::begin);
+    }
+
+    private void begin(Job next) {
+      job = Optional.of(next);
+      rest.addAll(next.steps());
+      if (next instanceof Job.OfFault) {
         rest.add(new WalkStep.AwaitSuite());
       }
     }

@@ -152,7 +152,13 @@ public final class DockerTrial extends ForwardingListener implements Walk, Trial
 
   private Ended run() throws TrialException, IOException {
     TrialScript listed = scenario.script();
-    TrialPlan plan = scenario.plan().change().on(copies.environment()).nemesis(nemesis()).plan();
+    TrialPlan plan =
+        scenario
+            .plan()
+            .change()
+            .on(copies.environment(interruptsStart()))
+            .nemesis(nemesis())
+            .plan();
     Optional<String> refusal = TrialLifecycle.refusal(plan, listed);
     if (refusal.isPresent()) {
       throw new TrialException(TrialException.Kind.REFUSED, refusal.get());
@@ -250,6 +256,11 @@ public final class DockerTrial extends ForwardingListener implements Walk, Trial
   @Override
   public boolean hasFaults() {
     return false;
+  }
+
+  @Override
+  public boolean interruptsStart() {
+    return scenario.script().walk().filter(Walk::interruptsStart).isPresent();
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.harness.recovery.traffic.TrafficNote;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,5 +77,15 @@ abstract class ForwardingListener implements RecoveryListener {
   @Override
   public boolean isWanted() {
     return next.isWanted();
+  }
+
+  @Override
+  public void sends(TrafficNote traffic) {
+    next.sends(traffic);
+  }
+
+  @Override
+  public boolean wantsTraffic() {
+    return next.wantsTraffic();
   }
 }

@@ -133,7 +133,7 @@ public final class CallTrials {
     return open().count();
   }
 
-  /** Estimates how long a job takes, if its fault does what it has done before. */
+  /** Estimates how long a job takes. A repeat is expected to show the same as its first look. */
   Duration lengthOf(Job.OfCall job, Duration limit, Baseline baseline) {
     if (job.patience() != Patience.FULL) {
       return job.step().way() == CallFault.HOLD_REPLY ? BrokenCall.HOLD : Duration.ZERO;
@@ -174,7 +174,7 @@ public final class CallTrials {
       return;
     }
     if (report.isPass() && result.details().brokenCalls() > 0) {
-      listener.passed(trial.steps(), result);
+      listener.passed(trial, result);
     }
     if (trial.patience() == Patience.FULL) {
       afterRepeat(suspectOf(trial.step()).orElseThrow(), report);

@@ -74,6 +74,15 @@ final class CellTrials {
     outcome = Optional.of(shown);
   }
 
+  boolean isSettled() {
+    return outcome.isPresent();
+  }
+
+  /** Returns whether it has been decided without its fault having come. */
+  boolean hadNoEffect() {
+    return isSettled() && reports.values().stream().noneMatch(Report::tookEffect);
+  }
+
   boolean hasFailed() {
     return outcome.filter(shown -> !shown.isPass()).isPresent();
   }
@@ -188,6 +197,10 @@ final class CellTrials {
     }
     if (proof.isPass()) {
       return passed(proof);
+    }
+    if (proof.result().outcome().isUnfit()
+        || (proof.result().outcome() == Outcome.UNCLEAR && cell.isFirstStart())) {
+      return new Believe(proof);
     }
     if (proof.result().outcome() == Outcome.UNCLEAR) {
       Report unclear = proof;

@@ -57,4 +57,9 @@ final class Copy {
     state = State.ENDING;
     job = Optional.empty();
   }
+
+  /** Returns whether it was launched only to have its first start interrupted. */
+  boolean isOfFirstStart() {
+    return Stream.concat(trial().stream(), trials().stream()).anyMatch(Job.OfCell::startsItsCopy);
+  }
 }

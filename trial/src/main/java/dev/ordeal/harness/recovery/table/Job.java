@@ -42,6 +42,11 @@ public sealed interface Job {
     public Patience patience() {
       return kind.patience();
     }
+
+    /** Returns whether it needs a copy that has not started yet. */
+    public boolean startsItsCopy() {
+      return steps.get(0) instanceof WalkStep.InterruptStart;
+    }
   }
 
   /** Runs the tests without any fault. All runs must pass. */

@@ -17,6 +17,9 @@ public interface Place {
     /** Hears what the copy waits for. */
     void working(String activity);
 
+    /** Returns the job that must start the copy, if it has one. It is then its only job. */
+    Optional<Job.OfCell> firstStart();
+
     /** Waits for the next job, once the tests pass on the copy. Without one, the copy ends. */
     Optional<Job> next();
 

@@ -6,6 +6,7 @@ import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;
+import dev.ordeal.report.search.UserImpact;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +19,8 @@ public final class RecoveryTally {
 
   public RecoveryTally(RecoveryTrials trials) {
     this.trials = trials;
-    this.cells = trials.cells().stream().map(each -> cell(each, State.NOT_TRIED, 0, "")).toList();
+    this.cells =
+        trials.cells().stream().map(each -> cell(each, State.NOT_TRIED, 0, "")).distinct().toList();
   }
 
   private static RecoveryCell cell(
@@ -34,6 +36,9 @@ public final class RecoveryTally {
   public synchronized Optional<RecoveryCell> add(
       int number, RecoveryResult result, boolean tookEffect) {
     RecoveryTrials.Cell place = trials.cell(number);
+    if (result.outcome().isUnfit() && place.isFirstStart()) {
+      return put(cell(place, State.NO_VERDICT, 0, result.words()));
+    }
     if (result.outcome().isUnfit()) {
       unfit = unfit.or(() -> Optional.of(result.words()));
     }
@@ -57,6 +62,7 @@ public final class RecoveryTally {
     }
     if (state == State.RECOVERED
         && result.passedInFault()
+        && !result.details().hadStandby()
         && result.items() == 0
         && place.fault() == ServiceFault.OUTAGE
         && !place.service().hasPeers()) {
@@ -78,7 +84,10 @@ public final class RecoveryTally {
             result.items(),
             state == State.INVALID ? "warning" : result.details().brief(),
             result.details().diagnoses(),
-            result.details().caveats()));
+            result.details().caveats(),
+            result.details().impacts().stream()
+                .filter(each -> each.source() == UserImpact.Source.REQUESTS)
+                .toList()));
   }
 
   /** Counts a stack that has not come as far as its first fault, and so says nothing of a cell. */
@@ -113,6 +122,7 @@ public final class RecoveryTally {
                 0,
                 0,
                 name,
+                List.of(),
                 List.of(),
                 List.of()))
         : Optional.empty();

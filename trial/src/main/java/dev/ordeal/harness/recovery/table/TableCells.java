@@ -81,15 +81,34 @@ final class TableCells {
   }
 
   Stream<CellTrials> waiting() {
-    return cells.stream().filter(cell -> takesCells && !cell.hasBegun());
+    return cells.stream().filter(cell -> takesCells && !cell.hasBegun() && isDue(cell));
+  }
+
+  /** Returns the waiting cells that a copy can take once it has started. */
+  Stream<CellTrials> waitingForCopy() {
+    return waiting().filter(cell -> !cell.cell().isFirstStart());
+  }
+
+  /** The moments of a first start go two at a time, until one fails or does not come. */
+  private boolean isDue(CellTrials cell) {
+    if (!cell.cell().isFirstStart()) {
+      return true;
+    }
+    List<CellTrials> earlier = ofSameService(cell).takeWhile(other -> !other.equals(cell)).toList();
+    return !isInDoubt(cell)
+        && earlier.stream().noneMatch(CellTrials::hadNoEffect)
+        && earlier.stream().filter(other -> !other.isSettled()).count() < 2;
   }
 
   Stream<CellTrials> open() {
     return cells.stream().filter(CellTrials::isOpen);
   }
 
+  /** A first start says nothing of the other faults of its service, and they nothing of it. */
   private Stream<CellTrials> ofSameService(CellTrials cell) {
-    return cells.stream().filter(other -> other.cell().service().equals(cell.cell().service()));
+    return cells.stream()
+        .filter(other -> other.cell().service().equals(cell.cell().service()))
+        .filter(other -> other.cell().isFirstStart() == cell.cell().isFirstStart());
   }
 
   /** Returns whether a cell's service has failed or is suspected, so that it is likely to fail. */
@@ -167,10 +186,19 @@ final class TableCells {
 
   Job.OfCell laterTrial() {
     while (List.of(Round.IDLE, Round.UNDISTURBED).contains(trials.round(laterTrial))
-        || (failed.contains(trials.cell(laterTrial)) && failed.size() < cells.size())) {
+        || (trials.cell(laterTrial).isFirstStart() && !trials.round(laterTrial).hasOneFault())
+        || (isSpent(of(trials.cell(laterTrial))) && !cells.stream().allMatch(this::isSpent))) {
       laterTrial++;
     }
     return trial(laterTrial++);
+  }
+
+  /** Returns whether further trials of a cell are unlikely to show anything new. */
+  private boolean isSpent(CellTrials cell) {
+    return failed.contains(cell.cell())
+        || (cell.cell().isFirstStart()
+            && (!cell.isSettled()
+                || ofSameService(cell).anyMatch(other -> failed.contains(other.cell()))));
   }
 
   void learn(Job.OfCell trial, Report report) {
@@ -183,7 +211,9 @@ final class TableCells {
       failed.add(cell.cell());
     }
     if (round.compareTo(Round.UNDISTURBED) > 0) {
-      if (report.result().outcome() == Outcome.UNCLEAR && !cell.hasBegun(Kind.UNDISTURBED)) {
+      if (report.result().outcome() == Outcome.UNCLEAR
+          && !cell.hasBegun(Kind.UNDISTURBED)
+          && !cell.cell().isFirstStart()) {
         cell.reopen(report);
       }
       return;

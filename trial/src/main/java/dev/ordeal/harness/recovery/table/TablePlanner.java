@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Decides what runs next for a recovery table: cells, their repeats, the restarts of suspects, and
@@ -33,7 +34,7 @@ public final class TablePlanner {
     default void settled(Cell cell, RecoveryResult result, Report trial) {}
 
     /** Hears that the stack has recovered from a broken call, perhaps with warnings. */
-    default void passed(List<WalkStep> steps, RecoveryResult result) {}
+    default void passed(Job job, RecoveryResult result) {}
 
     /** Hears that a broken call has failed on a fresh copy too. */
     default void failed(Report trial) {}
@@ -41,6 +42,9 @@ public final class TablePlanner {
 
   /** With fewer copies, the calls come after the cells. */
   private static final int ROOM_FOR_CALLS = 3;
+
+  /** A start takes the most processor time, so no more than these are interrupted at once. */
+  private static final int MOST_FIRST_STARTS = 2;
 
   private final Listener listener;
   private final TableCells cells;
@@ -60,6 +64,7 @@ public final class TablePlanner {
   private int ceiling = Integer.MAX_VALUE;
 
   private boolean hadSeveral;
+  private boolean hasAnyStarted;
   private boolean isStopped;
 
   /**
@@ -183,6 +188,7 @@ public final class TablePlanner {
    */
   Optional<Copy> addCopy(int mostStarting, boolean savesTime) {
     long starting = count(Copy.State.STARTING);
+    Optional<Job.OfCell> firstStart = firstStarts().stream().findFirst();
     // A copy that is passing its cell will soon be free for the check that the tests can fail.
     boolean hasFreeSoon =
         copies.stream()
@@ -191,7 +197,9 @@ public final class TablePlanner {
     long work =
         forFreshCopies().size()
             + (needsBreaker() ? 1 : 0)
-            + (savesTime || workers() == 0 ? cells.waiting().count() : 0)
+            + (savesTime || workers() == 0 ? cells.waitingForCopy().count() : 0)
+            + (firstStart.isPresent() ? starting + 1 : 0)
+            + (!hasAnyStarted && !hasAllCells() && copies.isEmpty() ? 1 : 0)
             + (needsStopAll() && !runs(Job.StopAll.class::isInstance) && !hasFreeSoon ? 1 : 0);
     if (isStopped || copies.size() >= capacity || starting >= Math.min(work, mostStarting)) {
       return Optional.empty();
@@ -205,7 +213,40 @@ public final class TablePlanner {
       hadSeveral = true;
       cells.repeatFailures();
     }
+    if (firstStart.isPresent()) {
+      cells.repeatFailures();
+      begin(copy, firstStart.get());
+    }
     return Optional.of(copy);
+  }
+
+  /**
+   * Returns the first starts that are due, the most urgent first. Each is launched as a new copy.
+   */
+  private List<Job.OfCell> firstStarts() {
+    long running =
+        copies.stream()
+            .flatMap(each -> each.trial().stream())
+            .filter(job -> job.startsItsCopy() && !cells.of(job).wasSuspected())
+            .count();
+    Stream<Job.OfCell> next =
+        cells
+            .waiting()
+            .limit(running < MOST_FIRST_STARTS ? 1 : 0)
+            .map(cell -> cells.job(cell, Kind.ALONE));
+    return Stream.of(cells.repeats(), likelyNeeds(), next)
+        .flatMap(some -> some)
+        .filter(job -> hasAnyStarted && job.startsItsCopy())
+        .toList();
+  }
+
+  /** Returns the trials that suspected cells will need, if there is room to begin them early. */
+  private Stream<Job.OfCell> likelyNeeds() {
+    return cells
+        .open()
+        .filter(any -> isSeveral())
+        .flatMap(cell -> cell.likelyNeed().map(kind -> cells.job(cell, kind)).stream())
+        .filter(job -> job.kind() != Kind.RESTARTS || cells.needsDiagnosis(cells.of(job)));
   }
 
   /** Returns how many copies take cells, or will once they have started. */
@@ -213,7 +254,7 @@ public final class TablePlanner {
     return (int)
         copies.stream()
             .filter(each -> each.state() != Copy.State.ENDING && !(isSeveral() && isControl(each)))
-            .filter(each -> !each.hasHadCalls())
+            .filter(each -> !each.hasHadCalls() && !each.isOfFirstStart())
             .count();
   }
 
@@ -247,6 +288,11 @@ public final class TablePlanner {
     if (copy.state() == Copy.State.ENDING) {
       return Optional.empty();
     }
+    if (copy.isOfFirstStart()) {
+      copy.end();
+      return Optional.empty();
+    }
+    hasAnyStarted = true;
     if (copy.state() == Copy.State.STARTING && !isControl(copy) && hadSeveral) {
       controls.wantRun(); // Its set-up may have changed what the tests keep on the host.
     }
@@ -278,13 +324,17 @@ public final class TablePlanner {
     if (urgent.size() > capacity - count(Copy.State.WORKING)) {
       return Optional.empty(); // It makes room for a fresh one.
     }
+    if (!copy.isFresh()
+        && firstStarts().size() > capacity - copies.size() + count(Copy.State.ENDING)) {
+      return Optional.empty();
+    }
     Optional<CellTrials> cell =
         cells
-            .waiting()
+            .waitingForCopy()
             .filter(each -> !cells.isInDoubt(each) || copy.isFresh())
             .filter(any -> !copy.hasHadCalls())
             .min(Comparator.comparing(cells::isInDoubt));
-    if (cells.waiting().findAny().isEmpty() && !isStopAllUrgent()) {
+    if (cells.waitingForCopy().findAny().isEmpty() && !isStopAllUrgent()) {
       look.ifPresent(any -> breaker = Optional.of(copy));
       Optional<Job> ofCalls = look.or(calls::nextHold);
       if (ofCalls.isPresent()) {
@@ -314,21 +364,17 @@ public final class TablePlanner {
   /** Returns the jobs that need a fresh copy and have not begun, the most urgent first. */
   private List<Job> forFreshCopies() {
     List<Job> jobs = new ArrayList<>(calls.confirmations());
-    jobs.addAll(cells.repeats().toList());
+    cells.repeats().filter(job -> !job.startsItsCopy()).forEach(jobs::add);
     cells
         .proofs()
         .flatMap(proof -> controlOf(proof).stream())
         .filter(job -> job instanceof Job.Control && !runs(Job.Control.class::isInstance))
         .limit(1)
         .forEach(jobs::add);
+    likelyNeeds().filter(job -> !job.startsItsCopy()).forEach(jobs::add);
     if (isSeveral()) {
       cells
-          .open()
-          .flatMap(cell -> cell.likelyNeed().map(kind -> cells.job(cell, kind)).stream())
-          .filter(job -> job.kind() != Kind.RESTARTS || cells.needsDiagnosis(cells.of(job)))
-          .forEach(jobs::add);
-      cells
-          .waiting()
+          .waitingForCopy()
           .filter(cells::isInDoubt)
           .forEach(cell -> jobs.add(cells.job(cell, Kind.ALONE)));
     }
@@ -343,7 +389,9 @@ public final class TablePlanner {
             cell.cell().name()
                 + switch (trial.kind()) {
                   case SHARED, ALONE, AGAIN -> ": repeating it on a fresh stack";
-                  case RESTARTS -> ": repeating it on a fresh stack, to find the stuck service";
+                  case RESTARTS ->
+                      ": repeating it on a fresh stack"
+                          + (trial.startsItsCopy() ? "" : ", to find the stuck service");
                   case AFTER_EARLIER -> ": passed alone, and repeated after the earlier faults now";
                   case UNDISTURBED ->
                       ": no restart helped; repeating it with no test near the fault";
@@ -400,7 +448,7 @@ public final class TablePlanner {
     if (copy.job().isEmpty()) {
       return; // It was ended early.
     }
-    if (!report.isPass()) {
+    if (!report.isPass() && !report.result().outcome().isUnfit()) {
       suspect(copy, List.of(report.result().words()));
     }
     copy.finishJob();

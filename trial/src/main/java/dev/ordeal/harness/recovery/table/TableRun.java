@@ -9,6 +9,7 @@ import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.harness.recovery.traffic.TrafficNote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -48,6 +49,9 @@ public final class TableRun {
 
     /** Hears that the table or the suspicions may have changed. */
     void changed();
+
+    /** Hears which traffic a copy has begun. */
+    void sends(TrafficNote traffic);
 
     boolean takesCells();
 
@@ -261,6 +265,7 @@ public final class TableRun {
     Thread thread = new Thread(worker, "ordeal-copy");
     thread.setDaemon(true);
     workers.add(worker);
+    hasBegunFault |= copy.isOfFirstStart();
     thread.start();
   }
 
@@ -297,6 +302,7 @@ public final class TableRun {
   private final class Worker implements Place.Work, Runnable {
     private final Copy copy;
     private final boolean isFurther;
+    private final Optional<Job.OfCell> firstStart;
     private final long launchNanos = System.nanoTime();
     private String activity = "starting the stack";
 
@@ -308,6 +314,18 @@ public final class TableRun {
     Worker(Copy copy, boolean isFurther) {
       this.copy = copy;
       this.isFurther = isFurther;
+      firstStart = copy.trial();
+      sinceNanos = launchNanos;
+    }
+
+    @Override
+    public Optional<Job.OfCell> firstStart() {
+      return firstStart;
+    }
+
+    @Override
+    public void sends(TrafficNote traffic) {
+      change(() -> host.sends(traffic));
     }
 
     @Override
@@ -332,6 +350,11 @@ public final class TableRun {
       boolean isOfLaunch = isFurther && !hasRunTests && e.kind() != TrialException.Kind.INTERRUPTED;
       if (!isOfLaunch) {
         fail(e);
+      } else if (firstStart.isPresent()) {
+        learn(
+            Report.of(
+                firstStart.get(),
+                RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, e.getMessage())));
       } else if (copy.state() == Copy.State.STARTING) {
         doWithout(e.getMessage());
       }
@@ -389,7 +412,9 @@ public final class TableRun {
     public void started(Baseline own) {
       change(
           () -> {
-            lastLaunchNanos = System.nanoTime() - launchNanos;
+            if (firstStart.isEmpty()) {
+              lastLaunchNanos = System.nanoTime() - launchNanos;
+            }
             if (baseline.isEmpty() && !isFurther) {
               baseline = Optional.of(own);
               firstStartNanos = System.nanoTime() - sinceNanos;
@@ -404,6 +429,7 @@ public final class TableRun {
             if (copy.state() == Copy.State.STARTING) {
               observedAtStart(run);
             } else {
+              hasRunTests = true;
               planner.observed(copy, run);
             }
           });
@@ -450,7 +476,9 @@ public final class TableRun {
     public void learn(Report report) {
       change(
           () -> {
-            if (copy.job().isPresent() && report.result().outcome().isUnfit()) {
+            if (copy.job().isPresent()
+                && report.result().outcome().isUnfit()
+                && firstStart.isEmpty()) {
               endUnfit(report.result(), planner.cells().presentCell());
             } else {
               planner.learn(copy, report);

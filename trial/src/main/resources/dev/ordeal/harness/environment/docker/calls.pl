@@ -3,13 +3,16 @@
 # container's network and sees packets through a queue of the kernel (nfnetlink_queue). So it also works
 # on connections that are older than itself, and the server keeps seeing its callers' addresses.
 #
+# With the argument "send" it opens no queue, and only makes calls of its own.
+#
 # A call is what a client sends on a new connection, or after a reply. DATA is hexadecimal.
 #
 # It prints:
 #   ready
 #   call ID ADDRESS PORT first|later DATA
 #                               a call of a connection begins, and waits for one of the five decisions below
-#   sent ID DATA                the bytes of a recorded call; none for what is sent while a reply is held
+#   sent ID DATA                the bytes of a recorded call; none for what is sent while a reply is held,
+#                               or once a call of "send" has been delivered
 #   answer ID DATA              the bytes of a recorded reply; of any other only that it has begun
 #   closed ID caller|server     an end has closed the connection of a recorded or held call
 #   synced
@@ -253,6 +256,7 @@ sub continue_own {
     my ($it) = @_;
     my $written = $it->{unsent} eq '' ? 0 : syswrite($it->{socket}, $it->{unsent});
     substr($it->{unsent}, 0, $written // 0, '');
+    print "sent $it->{id} \n" if $written && $it->{unsent} eq '';
     my $read = sysread($it->{socket}, my $data, 1 << 16);
     return if !defined $read && $!{EAGAIN};
     record($it, 'answer', $data) if $read;
@@ -284,14 +288,14 @@ sub obey {
 
 $| = 1;
 $SIG{PIPE} = 'IGNORE';
-open_queue();
+open_queue() if $ARGV[0] eq 'tap';
 print "ready\n";
 while (1) {
-    my $readers = IO::Select->new(\*STDIN, $netlink, map { $_->{socket} } values %own);
+    my $readers = IO::Select->new(\*STDIN, $netlink // (), map { $_->{socket} } values %own);
     my $writers = IO::Select->new(map { $_->{socket} } grep { $_->{unsent} ne '' } values %own);
     my ($readable) = IO::Select->select($readers, $writers, undef);
     read_input() if grep { fileno $_ == fileno STDIN } @{$readable // []};
-    read_packets();
+    read_packets() if $netlink;
     obey() while $input =~ /\n/;
     continue_own($_) for map { $own{$_} } keys %own;
 }

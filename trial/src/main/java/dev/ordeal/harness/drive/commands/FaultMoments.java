@@ -1,0 +1,154 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.walk.WalkStep;
+import java.util.function.Consumer;
+
+/**
+ * Hears each fault of a walk just before it lands. It sees to it that requests or the tests are
+ * under way then, and notes the fault for the evidence.
+ */
+final class FaultMoments {
+  /** What is under way at a fault, if no requests are repeated. */
+  enum Company {
+    NOTHING,
+    /** A run of the tests meets the first fault of each check. */
+    TESTS_AT_FIRST_FAULT,
+    /** Downtime is forbidden, so a run of the tests must meet each graceful stop. */
+    TESTS_AT_EACH_STOP
+  }
+
+  private final RunningTrial trial;
+  private final RecoveryEvidence evidence;
+  private final FaultTraffic traffic;
+  private final Consumer<Runnable> amidTests;
+  private WalkStep present = new WalkStep.Wait(0);
+  private boolean isRepairing;
+  private boolean hasHadFault;
+
+  /**
+   * Creates one for a trial.
+   *
+   * @param amidTests starts the tests, and calls back in the middle of their run
+   */
+  FaultMoments(
+      RunningTrial trial,
+      RecoveryEvidence evidence,
+      FaultTraffic traffic,
+      Consumer<Runnable> amidTests) {
+    this.trial = trial;
+    this.evidence = evidence;
+    this.traffic = traffic;
+    this.amidTests = amidTests;
+  }
+
+  private long now() {
+    return trial.scheduler().now();
+  }
+
+  /** Hears a step before it is taken. */
+  void taking(WalkStep step) {
+    present = step;
+    hinderHost(step);
+    boolean beginsOrEnds =
+        step instanceof WalkStep.Back
+            || step instanceof WalkStep.Fast
+            || step instanceof WalkStep.FailDns
+            || step instanceof WalkStep.BreakCall;
+    if (beginsOrEnds && !isRepairing) {
+      evidence.timeline().add(now(), step);
+    }
+    if (step instanceof WalkStep.FailDns) {
+      traffic.measure();
+    }
+    isRepairing &= !(step instanceof WalkStep.Back);
+  }
+
+  /** The faults of a node's links also hit the tests that reach it from the host. */
+  private void hinderHost(WalkStep step) {
+    Containers containers = (Containers) trial.deployment();
+    if (step instanceof WalkStep.Out out && out.way() == WalkStep.Way.CUT) {
+      out.nodes().forEach(node -> containers.hinderHost(node, true, 0));
+    } else if (step instanceof WalkStep.Slow slow && slow.part() == WalkStep.Part.LINKS) {
+      slow.nodes().forEach(node -> containers.hinderHost(node, false, slow.nanos()));
+    } else if (step instanceof WalkStep.Back || step instanceof WalkStep.Fast) {
+      (step instanceof WalkStep.Back ? step.nodes() : trial.deployment().cluster().nodes())
+          .forEach(node -> containers.hinderHost(node, false, 0));
+    }
+  }
+
+  void repairing(String service) {
+    isRepairing = true;
+    evidence.timeline().add(now(), "Ordeal restarts " + service + ", to see whether that helps");
+  }
+
+  void injecting(Company company, Runnable inject) {
+    if (isRepairing) {
+      inject.run();
+      return;
+    }
+    WalkStep step = present;
+    Runnable noted =
+        () -> {
+          evidence.timeline().add(now(), step);
+          inject.run();
+        };
+    prepare(
+        isFirst -> {
+          if (isFirst && step instanceof WalkStep.Out out && out.way() == WalkStep.Way.KILL) {
+            evidence.beforeFault();
+          }
+          if (isFirst && company == Company.TESTS_AT_FIRST_FAULT && !traffic.isSending()) {
+            amidTests.accept(noted);
+          } else {
+            traffic.surge(noted);
+          }
+        });
+  }
+
+  void stopping(String node, Company company, Runnable stop) {
+    Runnable noted =
+        () -> {
+          evidence.stops().began(node, now());
+          evidence.timeline().stopping(now(), node);
+          stop.run();
+        };
+    prepare(
+        isFirst -> {
+          Runnable amidRequests = () -> traffic.meetStop(serviceOf(node), noted);
+          if (company == Company.TESTS_AT_EACH_STOP
+              || (isFirst && company == Company.TESTS_AT_FIRST_FAULT && !traffic.isSending())) {
+            amidTests.accept(amidRequests);
+          } else {
+            amidRequests.run();
+          }
+        });
+  }
+
+  private String serviceOf(String node) {
+    return ServicesTarget.servicesOf(trial.target()).stream()
+        .filter(each -> each.nodes().contains(node))
+        .findFirst()
+        .orElseThrow()
+        .name();
+  }
+
+  /** Calls back with whether this is the first fault of its check. */
+  private void prepare(Consumer<Boolean> then) {
+    boolean isFirst = !hasHadFault;
+    hasHadFault = true;
+    traffic.prepare(() -> then.accept(isFirst));
+  }
+
+  void stopped(String node) {
+    evidence.stopped(node);
+    evidence.timeline().stopped(now(), node, present);
+  }
+
+  /** Hears that the stack has been judged, so that the next fault begins another check. */
+  void judged() {
+    hasHadFault = false;
+  }
+}

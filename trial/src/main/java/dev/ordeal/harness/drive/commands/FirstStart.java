@@ -1,0 +1,167 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.InterruptedStart;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.FirstStartFailure;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryListener;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.nemesis.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Follows a first start in which a service or job is killed. The tests begin only after that kill,
+ * so that it cannot interrupt them or their set-up.
+ */
+final class FirstStart {
+  private static final long POLL_NANOS = 200_000_000L;
+  private static final long LEAST_QUIET_NANOS = 10_000_000_000L;
+
+  /** A service that polls never falls quiet, and is followed for this many times as long. */
+  private static final int LONGEST_WATCH = 4;
+
+  private final Scheduler scheduler;
+  private final WalkStep.InterruptStart step;
+  private final InterruptedStart start;
+  private final Duration limit;
+  private final RecoveryListener listener;
+  private final RecoveryEvidence evidence;
+  private final long beganNanos;
+
+  /** Without a call for this long, the service has finished its start. */
+  private final long quietNanos;
+
+  private Optional<Long> allStartedNanos = Optional.empty();
+  private long lastCallNanos;
+  private int calls;
+  private boolean isKillTold;
+  private boolean isSuspected;
+  private Optional<Observation> lastRun = Optional.empty();
+
+  FirstStart(
+      Scheduler scheduler,
+      WalkStep.InterruptStart step,
+      InterruptedStart start,
+      Duration limit,
+      RecoveryListener listener,
+      RecoveryEvidence evidence) {
+    this.scheduler = scheduler;
+    this.step = step;
+    this.start = start;
+    this.limit = limit;
+    this.listener = listener;
+    this.evidence = evidence;
+    beganNanos = scheduler.now();
+    quietNanos =
+        listener
+            .firstBaseline()
+            .map(first -> Math.max(LEAST_QUIET_NANOS, first.startLength().toNanos()))
+            .orElse(Baseline.SLACK.toNanos());
+  }
+
+  /**
+   * Starts the services, and calls back once the tests can begin.
+   *
+   * @param killed hears of the kill
+   * @param failed hears the result instead, if the services do not all start
+   */
+  void startServices(Consumer<String> killed, Runnable then, Consumer<RecoveryResult> failed) {
+    InterruptedStart.State state = start.advance();
+    long now = scheduler.now();
+    if (start.killedAtNanos().isPresent() && !isKillTold) {
+      isKillTold = true;
+      String words =
+          "%s is killed at call %s, and starts again".formatted(step.service(), step.call());
+      evidence.timeline().add(start.killedAtNanos().get(), words);
+      killed.accept(words);
+    }
+    if (state instanceof InterruptedStart.Failed failure) {
+      failed.accept(failure(failure.words()));
+      return;
+    }
+    if (state instanceof InterruptedStart.Waiting waiting) {
+      if (now - start.killedAtNanos().orElse(beganNanos) > limit.toNanos()) {
+        failed.accept(failure(waiting.words()));
+        return;
+      }
+      suspectIfLong(waiting.words());
+    } else if (isKillTold || hasFinishedItsCalls(now)) {
+      start.disarm();
+      then.run();
+      return;
+    }
+    scheduler.schedule(now + POLL_NANOS, () -> startServices(killed, then, failed));
+  }
+
+  private boolean hasFinishedItsCalls(long now) {
+    if (allStartedNanos.isEmpty() || start.calls() > calls) {
+      allStartedNanos = allStartedNanos.or(() -> Optional.of(now));
+      calls = start.calls();
+      lastCallNanos = now;
+    }
+    return calls < step.call()
+        && (now - lastCallNanos > quietNanos
+            || now - allStartedNanos.get() > LONGEST_WATCH * quietNanos);
+  }
+
+  /** Hears a run of the set-up or the tests, until they have passed. */
+  void observed(Observation run) {
+    lastRun = Optional.of(run);
+    if (!run.isGood()) {
+      suspectIfLong(run.problem());
+    }
+  }
+
+  private void suspectIfLong(String problem) {
+    long nanos = sinceKill();
+    if (!isSuspected && nanos > Baseline.SLACK.toNanos() + quietNanos) {
+      isSuspected = true;
+      listener.suspected(List.of(symptom(problem)));
+    }
+  }
+
+  private long sinceKill() {
+    return start.killedAtNanos().map(killed -> scheduler.now() - killed).orElse(0L);
+  }
+
+  private String symptom(String problem) {
+    return "the stack has not started %s s after %s was killed at its first start: %s."
+        .formatted(sinceKill() / 1_000_000_000L, step.service(), problem);
+  }
+
+  /** Returns the result that ends the trial, unless the kill has happened and the tests pass. */
+  Optional<RecoveryResult> judge(RecoveryResult ofTests) {
+    if (!ofTests.outcome().isPass()) {
+      return Optional.of(
+          failure(
+              lastRun
+                  .filter(run -> !run.isGood())
+                  .map(Observation::problem)
+                  .orElse(ofTests.words())));
+    }
+    return isKillTold
+        ? Optional.empty()
+        : Optional.of(
+            RecoveryResult.of(
+                Outcome.RECOVERED,
+                "At its first start, %s made only %s, and so was not killed."
+                    .formatted(step.service(), Phrases.count(start.calls(), "call"))));
+  }
+
+  private RecoveryResult failure(String problem) {
+    if (!isKillTold) {
+      return RecoveryResult.of(
+          Outcome.UNUSABLE_TESTS,
+          "The stack did not start, although nothing was killed: " + problem + ".");
+    }
+    evidence.failedFirstStart(
+        new FirstStartFailure(step, start.killedAtNanos().orElseThrow(), problem));
+    return RecoveryResult.ofFirstStart(step.service(), sinceKill() / 1_000_000, symptom(problem));
+  }
+}

@@ -1,0 +1,244 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryListener;
+import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.harness.recovery.traffic.Traffic;
+import dev.ordeal.harness.recovery.traffic.TrafficMode;
+import dev.ordeal.harness.recovery.traffic.TrafficNote;
+import dev.ordeal.harness.walk.Call;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Makes the traffic of one copy of a stack from its tests, and makes it anew when its requests are
+ * out of date. It also reads the earlier data again.
+ */
+final class TrafficSource {
+  /** A new recording gives up after this many runs of the tests. */
+  private static final int MOST_RUNS = 6;
+
+  /** Data that has not come back after this long is taken to be lost for good. */
+  private static final long RETURN_NANOS = 60_000_000_000L;
+
+  private static final int MOST_CONTROL_RUNS = 20;
+
+  /** Even requests that cannot be repeated may have used up a rate limit when they were tried. */
+  private static final TrafficNote UNREPEATABLE =
+      new TrafficNote(
+          false,
+          Optional.of(TrafficMode.TESTS),
+          TrafficNote.ofTests("none of their requests can be repeated").words());
+
+  private final RunningTrial trial;
+  private final TrafficMode mode;
+  private final SuiteRunner tests;
+  private final Supplier<Duration> runLimit;
+  private final Supplier<RunRecorder> recorders;
+  private final RecoveryListener listener;
+  private final Map<Set<String>, RequestSender> senders = new HashMap<>();
+  private Optional<TrafficRecorder> recorder = Optional.empty();
+  private Optional<Traffic> traffic = Optional.empty();
+  private long recordedNanos;
+  private int runsAtRecording;
+
+  TrafficSource(
+      RunningTrial trial,
+      TrafficMode mode,
+      SuiteRunner tests,
+      Supplier<Duration> runLimit,
+      Supplier<RunRecorder> recorders,
+      RecoveryListener listener) {
+    this.trial = trial;
+    this.mode = mode;
+    this.tests = tests;
+    this.runLimit = runLimit;
+    this.recorders = recorders;
+    this.listener = listener;
+    if (mode.repeatsRequests()) {
+      recorder = Optional.of(new TrafficRecorder(recorders.get()));
+    }
+  }
+
+  private long now() {
+    return trial.scheduler().now();
+  }
+
+  /** Returns what must hear of the runs of the tests, until the traffic has begun. */
+  Optional<TrafficRecorder> recorder() {
+    return recorder;
+  }
+
+  /** Returns the traffic, while it is sent. */
+  Optional<Traffic> sending() {
+    return traffic.filter(Traffic::isSending);
+  }
+
+  boolean isRateLimited() {
+    return traffic.filter(Traffic::isRateLimited).isPresent();
+  }
+
+  /**
+   * Begins the traffic of the recorded runs, and runs the tests beside it.
+   *
+   * @param then hears that run, if there was any traffic
+   */
+  void begin(Consumer<Optional<Observation>> then) {
+    Optional<String> obstacle = recorder.flatMap(this::make);
+    recorder = Optional.empty();
+    if (traffic.isEmpty()) {
+      obstacle.map(TrafficNote::ofTests).ifPresent(listener::sends);
+      then.accept(Optional.empty());
+      return;
+    }
+    recordedNanos = now();
+    runsAtRecording = tests.runs();
+    Traffic made = traffic.get();
+    made.begin(
+        isSending -> {
+          listener.sends(isSending ? made.note() : UNREPEATABLE);
+          tests.run(
+              runLimit.get(),
+              Urgency.USUAL,
+              run -> {
+                if (isSending && run.isGood()) {
+                  confirm(made, () -> then.accept(Optional.of(run)));
+                } else {
+                  then.accept(Optional.of(run));
+                }
+              });
+        });
+  }
+
+  private void confirm(Traffic made, Runnable then) {
+    made.confirm(
+        isSending -> {
+          listener.sends(isSending ? made.note() : UNREPEATABLE);
+          then.run();
+        });
+  }
+
+  /** Makes the traffic, or says why there is none. */
+  private Optional<String> make(TrafficRecorder recording) {
+    Optional<TrafficRecorder.Runs> runs = recording.finish();
+    if (runs.isEmpty()) {
+      return recording.problem().map("Ordeal cannot see their requests: "::concat);
+    }
+    Set<String> services = Traffic.servicesOf(runs.get().later());
+    if (services.isEmpty()) {
+      return Optional.of("they send no request in plain HTTP to another container");
+    }
+    try {
+      if (!senders.containsKey(services)) {
+        senders.put(services, ((Containers) trial.deployment()).sender(services));
+      }
+    } catch (EnvironmentException e) {
+      return Optional.of("Ordeal cannot send their requests again: " + e.getMessage());
+    }
+    traffic =
+        Optional.of(
+            new Traffic(
+                runs.get().earlier(),
+                runs.get().later(),
+                mode,
+                senders.get(services),
+                trial.scheduler()::execute,
+                trial.scheduler()::now));
+    return Optional.empty();
+  }
+
+  /** Records the tests again, and begins the traffic of those runs. */
+  void renew(Runnable then) {
+    stop();
+    recorder = Optional.of(new TrafficRecorder(recorders.get()));
+    record(recorder.get(), MOST_RUNS, () -> begin(run -> then.run()));
+  }
+
+  private void record(TrafficRecorder recording, int runs, Runnable then) {
+    if (recording.isComplete() || runs == 0) {
+      then.run();
+      return;
+    }
+    recording.prepare();
+    tests.run(
+        runLimit.get(),
+        Urgency.USUAL,
+        recording::runBegins,
+        run -> {
+          recording.ran(run);
+          record(recording, runs - 1, then);
+        });
+  }
+
+  /**
+   * Describes each earlier read that has lost its answer for good. Data may also expire, or make
+   * room for newer data. So the same read of a new run must keep its answer for as long, and
+   * through as many runs of the tests, without a fault.
+   */
+  void findLostReads(Duration limit, Consumer<List<String>> then) {
+    if (traffic.isEmpty()) {
+      then.accept(List.of());
+      return;
+    }
+    Traffic old = traffic.get();
+    old.readAgain(
+        first -> {
+          if (first.lost().isEmpty()) {
+            then.accept(List.of());
+            return;
+          }
+          long age = Math.max(now() - recordedNanos, Math.min(limit.toNanos(), RETURN_NANOS));
+          int runs = Math.min(MOST_CONTROL_RUNS, tests.runs() - runsAtRecording);
+          renew(() -> runUntil(now() + age, Math.max(1, runs), () -> compare(old, then)));
+        });
+  }
+
+  private void runUntil(long untilNanos, int runs, Runnable then) {
+    if (runs == 0) {
+      then.run();
+      return;
+    }
+    trial
+        .scheduler()
+        .schedule(
+            now() + Math.max(0, untilNanos - now()) / runs,
+            () ->
+                tests.run(
+                    runLimit.get(), Urgency.USUAL, any -> runUntil(untilNanos, runs - 1, then)));
+  }
+
+  private void compare(Traffic old, Consumer<List<String>> then) {
+    if (traffic.isEmpty()) {
+      then.accept(List.of());
+      return;
+    }
+    traffic
+        .get()
+        .readAgain(
+            control ->
+                old.readAgain(
+                    last -> {
+                      Map<Call.Request, String> lost = last.lost();
+                      then.accept(
+                          lost.keySet().stream()
+                              .filter(control.kept()::contains)
+                              .map(lost::get)
+                              .toList());
+                    }));
+  }
+
+  void stop() {
+    traffic.ifPresent(Traffic::stop);
+    traffic = Optional.empty();
+  }
+}

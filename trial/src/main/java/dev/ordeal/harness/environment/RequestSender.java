@@ -1,0 +1,21 @@
+package dev.ordeal.harness.environment;
+
+import java.util.Optional;
+
+/**
+ * Sends requests to the services of a stack from outside their containers, so that it outlasts
+ * their faults. Thread-safe.
+ *
+ * <p>This type is internal.
+ */
+public interface RequestSender extends AutoCloseable {
+  /**
+   * Sends a request on a new connection, unless no container of the service runs. Its replicas take
+   * turns. The observer hears {@code sent} once the request has been delivered.
+   */
+  Optional<CallTaps.Handle> send(
+      String service, int port, byte[] request, CallTaps.Observer observer);
+
+  @Override
+  void close();
+}

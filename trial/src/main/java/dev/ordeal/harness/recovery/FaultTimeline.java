@@ -1,0 +1,101 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.report.search.UserImpact;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Names the faults and restarts of one check, for the plot of what users saw. */
+public final class FaultTimeline {
+  private static final long MILLI = 1_000_000;
+
+  private record Entry(long nanos, String words) {}
+
+  private final Target target;
+  private final List<Entry> entries = new ArrayList<>();
+  private final List<Outcomes.Sample> runs = new ArrayList<>();
+
+  public FaultTimeline(Target target) {
+    this.target = target;
+  }
+
+  public void add(long nanos, String words) {
+    entries.add(new Entry(nanos, words));
+  }
+
+  /** Notes a step that begins or ends a fault. */
+  public void add(long nanos, WalkStep step) {
+    String services = String.join(" and ", ServiceFault.hitBy(target, List.of(step)));
+    if (step instanceof WalkStep.Out out) {
+      String what =
+          switch (out.way()) {
+            case KILL -> "is killed";
+            case POWER -> "loses power";
+            case CUT -> "is cut off";
+            case PAUSE -> "is paused";
+            case VANISH -> "vanishes";
+            case FULL, EIO -> "gets disk errors";
+          };
+      add(nanos, services + " " + what);
+    } else if (step instanceof WalkStep.Back) {
+      step.nodes().forEach(node -> add(nanos, nameOf(node) + " is brought back"));
+    } else if (step instanceof WalkStep.Fast) {
+      add(nanos, "the fault ends");
+    } else {
+      add(nanos, ServicesTarget.namesOf(target).in(StepText.of(step)));
+    }
+  }
+
+  public void stopping(long nanos, String node) {
+    add(nanos, nameOf(node) + " gets its stop signal");
+  }
+
+  /** Notes that a node has stopped in the course of this step. */
+  public void stopped(long nanos, String node, WalkStep step) {
+    String next = "starts again";
+    if (step.nodes().contains(node) && step instanceof WalkStep.Move) {
+      next = "gets a new address";
+    } else if (step.nodes().contains(node) && step instanceof WalkStep.Recreate) {
+      next = "gets a new container";
+    }
+    add(nanos, nameOf(node) + " has stopped, and " + next);
+  }
+
+  private String nameOf(String node) {
+    return ServicesTarget.namesOf(target).of(node);
+  }
+
+  public void ran(Observation run) {
+    runs.add(
+        new Outcomes.Sample(
+            run.beganNanos(),
+            run.endedNanos(),
+            run.testError().isEmpty() ? Outcomes.Fate.ANSWERED : Outcomes.Fate.FAILED));
+  }
+
+  /**
+   * Returns what users saw since a fault began. Without requests, the runs of the tests stand in.
+   *
+   * @param steps those of the check, which name a fault that has landed at an event
+   */
+  public UserImpact impact(long faultNanos, List<WalkStep> steps, Optional<Outcomes> requests) {
+    List<UserImpact.Mark> marks = new ArrayList<>();
+    if (entries.stream().noneMatch(each -> each.nanos <= faultNanos)) {
+      marks.add(new UserImpact.Mark(0, ServiceFault.describe(target, steps)));
+    }
+    entries.forEach(
+        each -> marks.add(new UserImpact.Mark((each.nanos - faultNanos) / MILLI, each.words)));
+    return requests
+        .orElse(new Outcomes(UserImpact.Source.TEST_RUNS, runs, 1))
+        .since(faultNanos, marks);
+  }
+
+  public void clear() {
+    entries.clear();
+    runs.clear();
+  }
+}

@@ -1,0 +1,10 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.harness.walk.WalkStep;
+
+/**
+ * A stack that has not started after a kill at its first start.
+ *
+ * @param problem what was wrong in the end
+ */
+public record FirstStartFailure(WalkStep.InterruptStart step, long killedNanos, String problem) {}

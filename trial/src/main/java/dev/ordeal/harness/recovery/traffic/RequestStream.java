@@ -1,0 +1,206 @@
+package dev.ordeal.harness.recovery.traffic;
+
+import dev.ordeal.harness.recovery.Outcomes;
+import dev.ordeal.harness.recovery.calls.Answer;
+import dev.ordeal.harness.recovery.calls.Exchange;
+import dev.ordeal.harness.recovery.traffic.SentRequest.Reply;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Sends requests at a steady rate, whether earlier ones were answered or not, and keeps what they
+ * got. Thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // No reply is exceptional.
+final class RequestStream {
+  private static final long SECOND = 1_000_000_000L;
+
+  /** A surge ends after this many requests for each one that it keeps under way. */
+  private static final int ROUNDS_OF_SURGE = 10;
+
+  private static final int MOST_AT_STOP = 4;
+
+  /** The stream of a copy without faults is never asked for its samples. */
+  private static final int MOST_SAMPLES = 20_000;
+
+  /** A request that has ended. */
+  record Sample(RepeatedRequest request, Outcomes.Sample outcome) {}
+
+  private final Function<Exchange, SentRequest> sender;
+  private final ScheduledExecutorService timer;
+  private final LongSupplier clock;
+  private final Map<SentRequest, RepeatedRequest> underWay = new HashMap<>();
+  private final Deque<Sample> samples = new ArrayDeque<>();
+  private Load load;
+  private int turn;
+  private int leftOfSurge;
+  private long fullUntilNanos = Long.MAX_VALUE;
+  private long lastTroubleNanos;
+  private boolean isStopped;
+  private boolean isRateLimited;
+
+  RequestStream(
+      Load load,
+      Function<Exchange, SentRequest> sender,
+      ScheduledExecutorService timer,
+      LongSupplier clock) {
+    this.load = load;
+    this.sender = sender;
+    this.timer = timer;
+    this.clock = clock;
+    timer.execute(this::tick);
+  }
+
+  private synchronized void tick() {
+    if (!isStopped) {
+      send(next(), () -> {});
+      double rate =
+          clock.getAsLong() < fullUntilNanos ? load.perSecond() : Math.min(1, load.perSecond());
+      timer.schedule(this::tick, (long) (SECOND / rate), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private RepeatedRequest next() {
+    return load.requests().get(Math.floorMod(turn++, load.requests().size()));
+  }
+
+  private SentRequest send(RepeatedRequest request, Runnable ifUsual) {
+    SentRequest sent = sender.apply(request.recorded());
+    underWay.put(sent, request);
+    sent.reply().thenAcceptAsync(reply -> ended(sent, request, reply, ifUsual), timer);
+    return sent;
+  }
+
+  private synchronized void ended(
+      SentRequest sent, RepeatedRequest request, Reply reply, Runnable ifUsual) {
+    underWay.remove(sent);
+    if (reply.answer().filter(Answer::isRateLimit).isPresent()) {
+      isRateLimited = true;
+      isStopped = true;
+      return;
+    }
+    Outcomes.Fate fate = fateOf(request, reply);
+    samples.add(
+        new Sample(request, new Outcomes.Sample(reply.beganNanos(), reply.endedNanos(), fate)));
+    if (samples.size() > MOST_SAMPLES) {
+      samples.remove();
+    }
+    if (fate == Outcomes.Fate.ANSWERED) {
+      ifUsual.run();
+    } else {
+      lastTroubleNanos = reply.endedNanos();
+    }
+  }
+
+  private Outcomes.Fate fateOf(RepeatedRequest request, Reply reply) {
+    if (request.isUsual(reply)) {
+      return reply.nanos() > load.hangNanos() ? Outcomes.Fate.LATE : Outcomes.Fate.ANSWERED;
+    }
+    return reply.isTimedOut() ? Outcomes.Fate.UNANSWERED : Outcomes.Fate.FAILED;
+  }
+
+  synchronized Load load() {
+    return load;
+  }
+
+  synchronized void change(Load next) {
+    load = next;
+  }
+
+  /** Sends at the full rate until this time, and then at most one request a second. */
+  synchronized void fullUntil(long nanos) {
+    fullUntilNanos = nanos;
+  }
+
+  /** Keeps as many requests under way as the stack carries, for a moment. */
+  synchronized void surge() {
+    leftOfSurge = load.width() == 1 ? 0 : ROUNDS_OF_SURGE * load.width();
+    for (int i = 0; i < load.width(); i++) {
+      goOnSurging();
+    }
+  }
+
+  private void goOnSurging() {
+    if (!isStopped && leftOfSurge-- > 0) {
+      send(next(), this::goOnSurging);
+    }
+  }
+
+  /** Returns whether every request has been answered in its usual time since then. */
+  synchronized boolean isCalmSince(long nanos) {
+    return lastTroubleNanos < nanos
+        && underWay.keySet().stream()
+            .allMatch(each -> clock.getAsLong() - each.beganNanos() < load.hangNanos());
+  }
+
+  /** Returns the slowest request that a service works on from its beginning to its end. */
+  synchronized Optional<RepeatedRequest> slowestOf(String service) {
+    return load.requests().stream()
+        .filter(each -> each.servers().contains(service) && !isStopped)
+        .max(Comparator.comparing(load.usualNanos()::get));
+  }
+
+  /** Sends a few at once, but so few that none of them has to wait in a queue. */
+  synchronized List<SentRequest> sendSome(RepeatedRequest request) {
+    return Stream.generate(() -> send(request, () -> {}))
+        .limit(Math.min(MOST_AT_STOP, load.unqueued()))
+        .toList();
+  }
+
+  /**
+   * Tells how each request ends that a service is working on now, with an error if it is dropped.
+   * One that takes much longer than usual was stuck for another reason, and is left out.
+   */
+  synchronized void followUnderWay(String service, Executor in, Consumer<Traffic.AtStop> ended) {
+    underWay.forEach(
+        (sent, request) -> {
+          long longest = 2 * load.usualNanos().get(request) + SECOND / 2;
+          if (sent.isDelivered() && !sent.reply().isDone() && request.servers().contains(service)) {
+            sent.reply()
+                .thenAcceptAsync(
+                    reply -> {
+                      if (reply.nanos() <= longest) {
+                        ended.accept(atStop(request, reply));
+                      }
+                    },
+                    in);
+          }
+        });
+  }
+
+  private static Traffic.AtStop atStop(RepeatedRequest request, Reply reply) {
+    return new Traffic.AtStop(
+        reply.nanos(),
+        Optional.of(request.name() + " " + reply.words())
+            .filter(any -> !request.isUsual(reply))
+            .filter(any -> reply.answer().filter(Answer::isRateLimit).isEmpty()));
+  }
+
+  /** Returns the samples since the last call, in the order of their beginning. */
+  synchronized List<Sample> takeSamples() {
+    List<Sample> all =
+        samples.stream().sorted(Comparator.comparing(each -> each.outcome.beganNanos())).toList();
+    samples.clear();
+    return all;
+  }
+
+  synchronized boolean isRateLimited() {
+    return isRateLimited;
+  }
+
+  synchronized void stop() {
+    isStopped = true;
+  }
+}

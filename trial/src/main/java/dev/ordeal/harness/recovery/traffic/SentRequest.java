@@ -1,0 +1,97 @@
+package dev.ordeal.harness.recovery.traffic;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.recovery.calls.Answer;
+import dev.ordeal.harness.recovery.calls.Exchange;
+import java.io.ByteArrayOutputStream;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** A recorded request that is being sent again. Thread-safe. */
+final class SentRequest implements CallTaps.Observer {
+  /** After this long, its user gives up. */
+  static final long PATIENCE_NANOS = 10_000_000_000L;
+
+  /**
+   * How it has ended.
+   *
+   * @param answer empty if its connection has failed, or its time is up
+   */
+  record Reply(long beganNanos, long endedNanos, Optional<Answer> answer, boolean isTimedOut) {
+    long nanos() {
+      return endedNanos - beganNanos;
+    }
+
+    /** Says what it has got, without any of its values. */
+    String words() {
+      return answer.map(each -> "got " + each.status()).orElse("got no answer");
+    }
+  }
+
+  private enum End {
+    BY_SERVER,
+    BY_TIME
+  }
+
+  private final long beganNanos;
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private final CompletableFuture<End> end = new CompletableFuture<>();
+  private final CompletableFuture<Reply> reply;
+  private volatile boolean isDelivered;
+
+  /** Sends it. The clock must be that of the trial, which any thread can read on Docker. */
+  SentRequest(Exchange recorded, RequestSender sender, LongSupplier clock) {
+    beganNanos = clock.getAsLong();
+    Optional<CallTaps.Handle> handle = recorded.resend(sender, this);
+    if (handle.isEmpty()) {
+      end.complete(End.BY_SERVER);
+    }
+    reply =
+        end.completeOnTimeout(End.BY_TIME, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
+            .thenApply(
+                how -> {
+                  handle.ifPresent(CallTaps.Handle::end);
+                  return new Reply(
+                      beganNanos,
+                      clock.getAsLong(),
+                      Answer.of(bytes.toByteArray()).filter(any -> how == End.BY_SERVER),
+                      how == End.BY_TIME);
+                });
+  }
+
+  CompletableFuture<Reply> reply() {
+    return reply;
+  }
+
+  long beganNanos() {
+    return beganNanos;
+  }
+
+  /** Returns whether its service has accepted the connection and got all its bytes. */
+  boolean isDelivered() {
+    return isDelivered;
+  }
+
+  @Override
+  public void sent(byte[] none) {
+    isDelivered = true;
+  }
+
+  @Override
+  public void answered(byte[] part) {
+    bytes.writeBytes(part);
+    if (Answer.isWhole(bytes.toString(ISO_8859_1))) {
+      end.complete(End.BY_SERVER);
+    }
+  }
+
+  @Override
+  public void closed(boolean byCaller) {
+    end.complete(End.BY_SERVER);
+  }
+}
