@@ -4,6 +4,9 @@
 #   retries   confirms it, and writes it three seconds later
 #   waits     answers 502, and has no time-out
 #   limits    answers 502, and refuses a note that is written too often, and all after it
+# These answer 502 as well, and differ in how they start or stop:
+#   slow      takes 200 ms, and exits at its stop signal      drains   takes as long, and finishes first
+#   locks     migrates under a lock that a kill leaves behind  unlocks  migrates in spite of that lock
 use IO::Socket::INET;
 my ($variant) = @ARGV;
 my ($connections, $is_locked, %later, %writes) = (5);
@@ -37,12 +40,23 @@ sub answer {
   return $method eq 'PUT' && $variant =~ /planted|retries/ ? (200, $value) : 502;
 }
 
+if ($variant =~ /locks/) {
+  my $lock;
+  sleep 1 until (undef, $lock) = store('GET', 'lock', '');
+  die "fatal: the migration is locked\n" if $lock eq 'taken' && $variant eq 'locks';
+  store('PUT', 'lock', 'taken');
+  store('PUT', "table$_", 'created') for 1 .. 10;
+  store('PUT', 'lock', 'free');
+}
+
 my $server = IO::Socket::INET->new(LocalPort => 8000, Listen => 64, ReuseAddr => 1) or die $!;
+$SIG{TERM} = sub { $server->blocking(0) } if $variant eq 'drains';
 while (my $client = $server->accept) {
   my ($method, $key) = <$client> =~ m{^(\w+) /notes/(\w+)} or next;
   my ($length, $value) = (0, '');
   while (<$client> =~ /^(\S+): (\S*)/) { $length = $2 if lc $1 eq 'content-length' }
   read($client, $value, $length) == $length or next;
+  select(undef, undef, undef, 0.2) if $variant =~ /slow|drains/;
   my ($status, $body) = answer($method, $key, $value);
   printf $client "HTTP/1.1 %d OK\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s", $status, length $body, $body;
 }

@@ -1,16 +1,14 @@
 package dev.ordeal.harness.cli;
 
+import static dev.ordeal.harness.cli.PlantedFront.PLANTED;
+import static dev.ordeal.harness.cli.PlantedFront.assertEnds;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.TestEngine;
 import dev.ordeal.report.search.CallRow;
-import dev.ordeal.report.search.SearchRecord;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,28 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("recovery")
 @Tag("nightly")
 class DockerCallsTests {
-  private static final Path PLANTED = Path.of("../support/planted").toAbsolutePath().normalize();
-
   @TempDir private Path folder;
-  private int port;
-  private List<String> tests;
-  private String store = "";
+  private PlantedFront stack;
+  private String others = "";
   private String recoveryLimit = "1s";
 
   @BeforeEach
   void find_the_engine_and_a_port() throws IOException {
-    TestEngine.engine();
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
-    tests = List.of("--", "env", "FRONT=127.0.0.1:" + port, "bash", PLANTED + "/call-test.sh");
-  }
-
-  private Result run(String... words) {
-    return Result.of(
-        Stream.of(Stream.of(words), Stream.of("--store=" + folder.resolve("runs")), tests.stream())
-            .flatMap(some -> some)
-            .toArray(String[]::new));
+    stack = new PlantedFront(folder);
   }
 
   private static String perl(String program) {
@@ -58,55 +42,24 @@ class DockerCallsTests {
   }
 
   private Result searchWith(String front, String... options) throws IOException {
-    Path more =
-        Files.writeString(
-            folder.resolve("more.yml"),
-            """
-            services:
-              front: {command: %s, ports: ['%s:8000'], volumes: ['%s/call-test.sh:/test.sh:ro']}
-              store: {%s}"""
-                .formatted(front, port, PLANTED, store));
-    return run(
+    return stack.explore(
+        "command: " + front,
+        others,
         Stream.concat(
-                Stream.of(
-                    "explore",
-                    "--compose=" + PLANTED.resolve("calls.yml") + "," + more,
-                    "--nemesis=calls",
-                    "--threads=1",
-                    "--set=recovery-limit=" + recoveryLimit),
-                Stream.of(options))
-            .toArray(String[]::new));
-  }
-
-  private Path page() {
-    return folder.resolve("runs/searches/recovery/latest");
-  }
-
-  private SearchRecord record() throws IOException {
-    return SearchRecord.read(page()).orElseThrow();
-  }
-
-  private Path scenarioIn(String subfolder) throws IOException {
-    try (Stream<Path> files = Files.list(page().resolve(subfolder))) {
-      return files.findFirst().orElseThrow().toRealPath();
-    }
-  }
-
-  private static void assertEnds(Result result, int exitCode, String... words) {
-    assertThat(result.out() + result.err()).contains(words);
-    assertThat(result.exitCode()).as("%s", result).isEqualTo(exitCode);
+            Stream.of("--nemesis=calls", "--threads=1", "--set=recovery-limit=" + recoveryLimit),
+            Stream.of(options)));
   }
 
   @Test
   void honest_errors_pass_and_each_call_is_listed_in_its_request() throws IOException {
     assertEnds(search("correct"), 0, "calls  5 broken in 2 requests: no failure", "nothing found");
 
-    assertThat(record().calls())
+    assertThat(stack.record().calls())
         .extracting(CallRow::title)
         .containsExactly(
             "PUT /notes/*, call 1: front to store, PUT /*",
             "GET /notes/*, call 1: front to store, GET /*");
-    assertThat(record().calls().stream().flatMap(row -> row.attempts().stream()))
+    assertThat(stack.record().calls().stream().flatMap(row -> row.attempts().stream()))
         .allMatch(attempt -> attempt.state() == CallRow.State.RECOVERED);
   }
 
@@ -120,7 +73,7 @@ class DockerCallsTests {
         "GET /notes/* got 404",
         "error: PUT failed");
 
-    assertThat(page().resolve("junit.xml"))
+    assertThat(stack.page().resolve("junit.xml"))
         .content(ISO_8859_1)
         .contains("never arrives\"", "<failure");
     try (Stream<Path> files = Files.walk(folder.resolve("runs"))) {
@@ -130,8 +83,8 @@ class DockerCallsTests {
             .doesNotContain("query-value", "header-value", "body-value");
       }
     }
-    Path scenario = scenarioIn("new");
-    assertEnds(run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
+    Path scenario = stack.scenarioIn("new");
+    assertEnds(stack.run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
     Path known = Files.createDirectory(folder.resolve("known"));
     Files.copy(scenario, known.resolve("lost.scenario"));
     assertEnds(search("planted", "--seeds=1", "--known=" + known), 0, "nothing new");
@@ -148,9 +101,9 @@ class DockerCallsTests {
 
   @Test
   void a_pool_that_leaks_is_emptied_also_by_tests_in_a_service() throws IOException {
-    tests = List.of("--on=docker", "--set=tests=tests: FRONT=front:8000 bash /test.sh");
-    store =
-        "}\n  tests: {image: 'debian:bookworm-slim', volumes: ['%s/call-test.sh:/test.sh:ro'], init: true, command: [sleep, infinity]"
+    stack.useTests("--on=docker", "--set=tests=tests: FRONT=front:8000 bash /test.sh");
+    others =
+        "tests: {image: 'debian:bookworm-slim', volumes: ['%s/call-test.sh:/test.sh:ro'], init: true, command: [sleep, infinity]}"
             .formatted(PLANTED);
 
     assertEnds(
@@ -173,8 +126,8 @@ class DockerCallsTests {
 
     assertEnds(result, 0, "result: no failure, 1 warning", "fatal: the store is gone");
     assertThat(result.out()).containsOnlyOnce("WARNING  front crashes when a call to store fails");
-    Path scenario = scenarioIn("warnings");
-    assertEnds(run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
+    Path scenario = stack.scenarioIn("warnings");
+    assertEnds(stack.run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
     assertEnds(search("crashes", "--seeds=1", "--strict"), 1, "FAILED  front crashes");
     assertEnds(search("crashes", "--seeds=1", "--known=" + scenario.getParent()), 0, "nothing new");
   }
@@ -188,7 +141,7 @@ class DockerCallsTests {
   void an_item_that_a_broken_call_loses_is_a_failure() throws IOException {
     String write =
         "exec 3<>/dev/tcp/127.0.0.1/%s; printf 'PUT /notes/%%s HTTP/1.1\\r\\nContent-Length: 1\\r\\n\\r\\nx' $ID >&3; grep -q ' 200 ' <&3";
-    Path script = Files.writeString(folder.resolve("write.sh"), write.formatted(port));
+    Path script = Files.writeString(folder.resolve("write.sh"), write.formatted(stack.port()));
 
     assertEnds(
         search("planted", "--seeds=1", "--set=write=bash " + script, "--set=list=store: ls /data"),
@@ -211,8 +164,8 @@ class DockerCallsTests {
   @Test
   void ten_thousand_calls_and_a_gigabyte_are_bounded_and_the_server_sees_its_caller()
       throws IOException {
-    store =
-        "command: "
+    others =
+        "store:\n  command: "
             + perl(
                 """
                 $s = IO::Socket::INET->new(LocalPort => 8080, Listen => 9, ReuseAddr => 1); $SIG{PIPE} = "IGNORE";
@@ -230,7 +183,7 @@ class DockerCallsTests {
         Files.writeString(
             folder.resolve("test.sh"),
             Files.readString(PLANTED.resolve("call-test.sh")).replace("-rt 5", "-r"));
-    tests = List.of("--", "env", "FRONT=127.0.0.1:" + port, "bash", patient.toString());
+    stack.useScript(patient);
 
     assertEnds(searchWith(front, "--seeds=1"), 0, "only the first 2,000 calls", "1 broken");
   }

@@ -11,6 +11,7 @@ import dev.ordeal.report.search.Diagnosis.Symptom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,20 @@ class EvidenceTests {
             Watch.LENGTH)
         .between("web", "db")
         .map(ConnectionChange.Finding::symptom);
+  }
+
+  @Test
+  void only_a_client_that_connects_to_a_new_service_has_moved_on() {
+    Traffic standby = new Traffic("standby", List.of(NEW), List.of(), Map.of());
+    Socket moved = new Socket(SECOND.local(), new HostPort(NEW, 80));
+    List<Traffic> before = new ArrayList<>(look(OLD, List.of(FIRST), List.of(FIRST), 0));
+    before.add(standby);
+    List<Traffic> after = List.of(look(OLD, List.of(moved), List.of(), 0).get(0), standby);
+    List<Traffic> without = List.of(look(OLD, List.of(), List.of(), 0).get(0), standby);
+
+    assertThat(ConnectionChange.hasMovedOn(before, after, "db")).isTrue();
+    assertThat(ConnectionChange.hasMovedOn(before, after, "standby")).isFalse();
+    assertThat(ConnectionChange.hasMovedOn(before, without, "db")).isFalse();
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -183,6 +184,7 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
   /** The input of the program. Any thread can add a line without waiting. */
   private static final class Commands extends InputStream {
     private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
+    private final CountDownLatch hasEnded = new CountDownLatch(1);
     private InputStream line = InputStream.nullInputStream();
 
     void add(String words) {
@@ -204,12 +206,25 @@ final class CallTap extends ResultCallback.Adapter<Frame> {
           Thread.currentThread().interrupt();
         }
       }
-      return line.read(buffer, offset, length);
+      int count = line.read(buffer, offset, length);
+      if (count < 0) {
+        hasEnded.countDown();
+      }
+      return count;
     }
 
     @Override
     public void close() {
+      lines.clear();
       lines.add(Optional.empty());
+      try {
+        // The client prints a stack trace if its connection is closed while it writes a line.
+        if (!hasEnded.await(1, TimeUnit.SECONDS)) {
+          hasEnded.countDown();
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 }

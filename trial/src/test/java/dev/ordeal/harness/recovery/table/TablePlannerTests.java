@@ -13,6 +13,7 @@ import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.walk.Call;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.Diagnosis;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -37,6 +39,7 @@ class TablePlannerTests {
   private static final int SLACK = 40;
   private static final int SUSPICION = 20;
   private static final int WATCH = 30;
+  private static final int CALLS_AT_START = 30;
 
   /** What a fault does to a made-up stack, and the outcome that its cell must get. */
   private enum Effect {
@@ -159,6 +162,11 @@ class TablePlannerTests {
     private void launch(Copy copy) {
       copies.add(copy);
       assertThat(copies).hasSizeLessThanOrEqualTo(capacity);
+      if (copy.trial().isPresent()) {
+        begun.add(copy.trial().get());
+        inject(copy, copy.trial().get());
+        return;
+      }
       after(
           5,
           () -> {
@@ -179,7 +187,7 @@ class TablePlannerTests {
         after(5, () -> ask(copy));
       } else if (job.get() instanceof Job.OfCell trial) {
         assertThat(wasFresh || trial.kind() == Kind.SHARED).as("%s is fresh", trial).isTrue();
-        assertThat(copy.hasHadCalls()).isFalse();
+        assertThat(copy.hasHadCalls() || trial.startsItsCopy()).isFalse();
         inject(copy, trial);
       } else if (job.get() instanceof Job.OfCall trial) {
         assertThat(wasFresh || trial.patience() == Patience.FIRST_LOOK).isTrue();
@@ -289,7 +297,9 @@ class TablePlannerTests {
                       List.of(),
                       List.of(),
                       List.of(),
-                      2));
+                      2,
+                      List.of(),
+                      false));
       after(trial.patience() == Patience.FULL ? LIMIT : 2, () -> end(copy, trial, List.of(result)));
     }
 
@@ -307,7 +317,10 @@ class TablePlannerTests {
 
     private void end(Copy copy, Job job, List<RecoveryResult> results) {
       endedAt.put(job, now);
-      planner.learn(copy, new Report(job, results, true, Optional.empty()));
+      boolean comesTooLate =
+          job.steps().get(0) instanceof WalkStep.InterruptStart start
+              && start.call() > CALLS_AT_START;
+      planner.learn(copy, new Report(job, results, !comesTooLate, Optional.empty()));
       ask(copy);
     }
 
@@ -368,6 +381,42 @@ class TablePlannerTests {
         assertThat(place.planner.isOver()).isTrue();
         assertThat(place.hasStoppedAll).isTrue();
         assertThat(place.planner.suspicions()).isEmpty();
+      }
+    }
+  }
+
+  private static RecoveryTrials withFirstStarts(RecoveryTrials table) {
+    List<Cell> cells = new ArrayList<>(table.cells());
+    for (int call : List.of(3_000, 300, 100, 20, 2)) {
+      table
+          .services()
+          .forEach(
+              each -> cells.add(1, new Cell(each, ServiceFault.FIRST_START, OptionalInt.of(call))));
+    }
+    return new RecoveryTrials(table.services(), cells, List.of());
+  }
+
+  @Test
+  void first_starts_get_new_copies_until_one_fails_or_its_call_does_not_come() {
+    Function<Cell, Effect> effects =
+        cell ->
+            cell.service().name().equals("s0") && cell.call().equals(OptionalInt.of(20))
+                ? Effect.STUCK
+                : Effect.NONE;
+    for (int seed = 0; seed < 20; seed++) {
+      for (int copies : List.of(1, 2, 3, 8)) {
+        RecoveryTrials trials = withFirstStarts(table(2));
+        MadeUp place = new MadeUp(trials, effects, copies, seed).run();
+
+        assertThat(place.planner.isOver()).as("seed %s, %s copies", seed, copies).isTrue();
+        assertThat(place.outcomes.keySet())
+            .containsAll(trials.ofRunningStack())
+            .extracting(Cell::name)
+            .contains("s0, first start at call 20", "s1, first start at call 100")
+            .doesNotContain("s0, first start at call 3000", "s1, first start at call 3000");
+        place.outcomes.forEach(
+            (cell, outcome) -> assertThat(outcome).isEqualTo(effects.apply(cell).expected));
+        assertThat(place.count(Kind.RESTARTS)).as("repeats of the failure").isOne();
       }
     }
   }

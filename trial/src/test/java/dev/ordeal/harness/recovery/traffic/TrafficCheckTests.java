@@ -1,0 +1,152 @@
+package dev.ordeal.harness.recovery.traffic;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.recovery.calls.CallNames;
+import dev.ordeal.harness.recovery.calls.RecordedRun;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Finds what can be repeated of the tests of a small shop. */
+class TrafficCheckTests {
+  private final CallNames names = new CallNames();
+  private final Shop shop = new Shop();
+  private final TrafficCheck check =
+      new TrafficCheck(request -> new SentRequest(request, shop, () -> 0));
+
+  private record To(String service, int port) implements CallTaps.Handle {
+    @Override
+    public boolean isFirst() {
+      return true;
+    }
+
+    @Override
+    public void detachClient() {}
+
+    @Override
+    public void end() {}
+  }
+
+  private static final class Shop implements RequestSender {
+    private final Set<String> items = new HashSet<>();
+    private final Set<String> usedTokens = new HashSet<>();
+    private int starts;
+    private int allowed = Integer.MAX_VALUE;
+
+    private String answer(String line) {
+      String id = line.replaceAll("\\D", "");
+      if (allowed-- <= 0) {
+        return "429 slow down";
+      }
+      return switch (line.replaceAll("\\d", "")) {
+        case "PUT /items/" -> {
+          items.add(id);
+          yield "200 stored";
+        }
+        case "DELETE /items/" -> items.remove(id) ? "200 deleted" : "404 no";
+        case "GET /items/" -> items.contains(id) ? "200 item " + id : "404 no";
+        case "GET /items" -> "200 all " + items;
+        case "GET /info" -> "200 start " + starts;
+        case "POST /redeem/" -> usedTokens.add(id) ? "200 result fine" : "200 error used";
+        default -> throw new IllegalArgumentException(line);
+      };
+    }
+
+    @Override
+    public Optional<CallTaps.Handle> send(
+        String service, int port, byte[] request, CallTaps.Observer observer) {
+      String answer = answer(new String(request, ISO_8859_1).replaceAll("(?s) HTTP/.*", ""));
+      observer.answered(
+          "HTTP/1.1 %.3s OK\r\nContent-Length: %s\r\n\r\n%s"
+              .formatted(answer, answer.length() - 4, answer.substring(4))
+              .getBytes(ISO_8859_1));
+      return Optional.of(new To(service, port));
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private RecordedRun run(int id, String... lines) {
+    RecordedRun run = new RecordedRun(names, Optional.empty(), () -> 0);
+    for (String line : lines) {
+      byte[] request = (line.replace("ID", "" + id) + " HTTP/1.1\r\n\r\n").getBytes(ISO_8859_1);
+      CallTaps.Observer exchange =
+          run.heard(new To("web", 80), Optional.empty(), request).observer();
+      exchange.sent(request);
+      shop.send("web", 80, request, exchange);
+    }
+    names.endLearning();
+    return run;
+  }
+
+  private List<RepeatedRequest> candidates(TrafficMode mode, String... lines) {
+    return RepeatedRequest.of(run(11, lines), run(22, lines), mode);
+  }
+
+  private List<String> repeated(TrafficMode mode, String... lines) {
+    return check.measure(candidates(mode, lines)).stream()
+        .flatMap(load -> load.requests().stream())
+        .map(RepeatedRequest::name)
+        .toList();
+  }
+
+  @Test
+  void a_one_time_token_is_left_out_although_its_error_has_the_status_200() {
+    assertThat(repeated(TrafficMode.REQUESTS, "POST /redeem/ID", "PUT /items/ID", "GET /items/ID"))
+        .containsExactly("PUT /items/*", "GET /items/*");
+  }
+
+  @Test
+  void a_read_of_deleted_data_is_left_out_although_a_repeated_write_brings_that_back() {
+    assertThat(repeated(TrafficMode.REQUESTS, "PUT /items/ID", "GET /items/ID", "DELETE /items/ID"))
+        .containsExactly("PUT /items/*");
+  }
+
+  @Test
+  void the_mode_reads_sends_no_write() {
+    assertThat(repeated(TrafficMode.READS, "PUT /items/ID", "GET /items/ID"))
+        .containsExactly("GET /items/*");
+  }
+
+  @Test
+  void a_rate_limit_lowers_the_load_to_the_least() {
+    List<RepeatedRequest> candidates = candidates(TrafficMode.REQUESTS, "GET /info");
+    assertThat(check.measure(candidates).orElseThrow().width()).isEqualTo(32);
+
+    shop.allowed = 10;
+    Load load = check.measure(candidates).orElseThrow();
+
+    assertThat(load.width()).isOne();
+    assertThat(load.perSecond()).isEqualTo(Load.LEAST_RATE);
+  }
+
+  @Test
+  void an_earlier_read_misses_what_its_run_has_written_and_nothing_else() {
+    String[] lines = {"PUT /items/ID", "GET /items/ID", "GET /items", "GET /info"};
+    List<EarlierRead> reads = EarlierRead.of(run(11, lines), run(22, lines));
+    shop.starts++;
+    assertThat(losses(reads)).isEmpty();
+
+    shop.items.remove("11");
+
+    assertThat(losses(reads))
+        .containsExactlyInAnyOrder(
+            "GET /items/* got 200 before the fault, and gets 404 since",
+            "GET /items lacks values that it had before the fault");
+    shop.allowed = 0;
+    assertThat(losses(reads)).isEmpty();
+  }
+
+  private List<String> losses(List<EarlierRead> reads) {
+    return reads.stream()
+        .flatMap(read -> read.lossIn(check.send(read.recorded())).stream())
+        .toList();
+  }
+}
