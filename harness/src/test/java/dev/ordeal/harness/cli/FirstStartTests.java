@@ -51,7 +51,9 @@ class FirstStartTests {
         "the migration is locked");
 
     Path scenario = stack.scenarioIn("new");
-    stack.useTests();
+    if (place.equals("sim")) {
+      stack.useTests();
+    }
     assertEnds(stack.run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
   }
 

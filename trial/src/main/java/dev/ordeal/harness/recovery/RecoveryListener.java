@@ -1,7 +1,6 @@
 package dev.ordeal.harness.recovery;
 
 import dev.ordeal.harness.recovery.calls.CallMap;
-import dev.ordeal.harness.recovery.traffic.TrafficNote;
 import java.util.List;
 import java.util.Optional;
 

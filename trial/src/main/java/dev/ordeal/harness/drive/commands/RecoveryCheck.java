@@ -16,8 +16,8 @@ import dev.ordeal.harness.recovery.Rule;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.SetupRule;
 import dev.ordeal.harness.recovery.StartRule;
+import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.Urgency;
-import dev.ordeal.harness.recovery.traffic.TrafficMode;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.TestSuite;
@@ -70,6 +70,10 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   private long waitedAtStartNanos;
 
   private long lateNanos;
+
+  /** When the tests first passed. An interrupted start counts as a fault until then. */
+  private long readyNanos;
+
   private boolean isOver;
 
   /** Whether the tests passed at the end of the last recovery, if only after a restart. */
@@ -201,6 +205,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
                 startNanos.replaceAll(
                     (name, own) -> Math.max(own, first.startNanos().getOrDefault(name, 0L))));
     baseline = Optional.of(new Baseline(lastRunNanos, startNanos));
+    readyNanos = now();
     listener.started(baseline.get());
     if (firstStart.isEmpty()) {
       soundNanos = now();
@@ -556,7 +561,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     RecoveryRule.Faults faults =
         new RecoveryRule.Faults(
             soundNanos,
-            Math.max(soundNanos, trial.nemesis().changedAtNanos()),
+            Math.max(Math.max(readyNanos, soundNanos), trial.nemesis().changedAtNanos()),
             List.copyOf(runsInFaults),
             exits.look(),
             passedInFault || call.filter(BrokenCall::testsPassed).isPresent());

@@ -177,7 +177,9 @@ final class RecoveryEvidence {
       Optional<ItemClients> items,
       Optional<BrokenCall> call) {
     RecoveryResult result = plain.outcome().isPass() ? stops.judge(plain, forbidsDowntime) : plain;
-    List<String> caveats = new ArrayList<>(plain.details().caveats());
+    // The caveats of a rule are about its time, and a cell with requests shows theirs.
+    List<String> caveats =
+        new ArrayList<>(requests.isEmpty() ? plain.details().caveats() : List.of());
     if (result.outcome().isPass() && forbidsDowntime) {
       Optional<String> lack = stops.lackOfRequests();
       if (lack.isPresent() && areTestsTooQuick) {

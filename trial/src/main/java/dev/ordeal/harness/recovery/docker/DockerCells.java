@@ -40,8 +40,8 @@ public final class DockerCells {
   private static final List<ServiceFault> DEFAULT =
       List.of(
           ServiceFault.FAILOVER,
-          ServiceFault.OUTAGE,
           ServiceFault.FIRST_START,
+          ServiceFault.OUTAGE,
           ServiceFault.PAUSE,
           ServiceFault.RESTART,
           ServiceFault.NEW_ADDRESS,

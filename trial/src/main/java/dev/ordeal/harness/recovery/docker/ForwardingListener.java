@@ -5,9 +5,9 @@ import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.TrafficNote;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.CallMap;
-import dev.ordeal.harness.recovery.traffic.TrafficNote;
 import java.util.List;
 import java.util.Optional;
 

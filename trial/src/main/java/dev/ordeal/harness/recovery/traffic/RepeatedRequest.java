@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery.traffic;
 
+import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.calls.Answer;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;

@@ -3,6 +3,8 @@ package dev.ordeal.harness.recovery.traffic;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.recovery.Outcomes;
+import dev.ordeal.harness.recovery.TrafficMode;
+import dev.ordeal.harness.recovery.TrafficNote;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.walk.Call;

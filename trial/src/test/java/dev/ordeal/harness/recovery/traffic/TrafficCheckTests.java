@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.calls.CallNames;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.traffic;
+package dev.ordeal.harness.recovery;
 
 import java.util.Optional;
 

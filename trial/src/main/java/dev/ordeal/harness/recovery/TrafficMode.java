@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.traffic;
+package dev.ordeal.harness.recovery;
 
 /** What is under way when a fault strikes a stack on Docker. */
 public enum TrafficMode {
