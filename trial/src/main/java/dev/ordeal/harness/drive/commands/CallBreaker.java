@@ -36,7 +36,7 @@ final class CallBreaker {
 
   private static final long LONGEST_RESENDS_NANOS = 15 * SECOND;
 
-  /** The clocks in two answers should differ, so that they are known for what they are. */
+  /** Two reads are over a second apart, so that a time of day differs between their answers. */
   private static final long BETWEEN_READS_NANOS = SECOND + SECOND / 10;
 
   /** A call that does not come this often in a row is not waited for. */

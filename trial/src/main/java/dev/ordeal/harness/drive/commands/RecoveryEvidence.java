@@ -176,7 +176,8 @@ final class RecoveryEvidence {
       long soundNanos,
       Optional<ItemClients> items,
       Optional<BrokenCall> call) {
-    RecoveryResult result = plain.outcome().isPass() ? stops.judge(plain, forbidsDowntime) : plain;
+    RecoveryResult result =
+        plain.outcome().isPass() ? stops.judge(explained(plain), forbidsDowntime) : plain;
     // The caveats of a rule are about its time, and a cell with requests shows theirs.
     List<String> caveats =
         new ArrayList<>(requests.isEmpty() ? plain.details().caveats() : List.of());
@@ -235,6 +236,17 @@ final class RecoveryEvidence {
     return firstStart
         .map(FirstStartFailure::killedNanos)
         .orElse(trial.nemesis().firstChangeSince(Math.max(1, soundNanos)));
+  }
+
+  /** Adds a sentence for each mark that the rule of recovery does not know of. */
+  private RecoveryResult explained(RecoveryResult passed) {
+    String words =
+        passed.words()
+            + (hasStandby
+                ? " They had passed during the fault too, since a client had moved on to another service."
+                : "")
+            + (lostReads.isEmpty() ? "" : " Earlier data is gone: " + lostReads.get(0) + ".");
+    return passed.withItems(passed.outcome(), words, 0, passed.items());
   }
 
   private List<String> marks(RecoveryResult passed) {
