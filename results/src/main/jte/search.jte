@@ -30,14 +30,6 @@
     @for(var remark : table.remarks())
         <p>${remark}</p>
     @endfor
-    @for(var cell : search.recovery())
-        @for(var impact : cell.impacts())
-            <details open="${cell.state().isFailure()}">
-            <summary>${cell.service()}, ${cell.fault()}: ${impact.words()}</summary>
-            @template.impact(plot = new ImpactPlot(impact))
-            </details>
-        @endfor
-    @endfor
     </section>
 @endif
 @if(!search.connections().isEmpty())
@@ -104,6 +96,19 @@
         </details>
         <p class="note">Is it fixed? <code>${warning.command()}</code></p>
         </article>
+    @endfor
+    </section>
+@endif
+@if(search.recovery().stream().anyMatch(cell -> !cell.impacts().isEmpty()))
+    <section id="impact">
+    <h2>What users saw</h2>
+    @for(var cell : search.recovery())
+        @for(var impact : cell.impacts())
+            <details open="${cell.state().isFailure() || !cell.detail().isEmpty()}">
+            <summary>${cell.service()}, ${cell.fault()}: ${impact.words()}</summary>
+            @template.impact(plot = new ImpactPlot(impact))
+            </details>
+        @endfor
     @endfor
     </section>
 @endif

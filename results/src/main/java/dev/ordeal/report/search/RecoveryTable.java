@@ -122,7 +122,7 @@ public record RecoveryTable(List<RecoveryCell> cells) {
   public List<String> remarks() {
     List<String> lines = new ArrayList<>();
     if (cells.stream().anyMatch(each -> !each.impacts().isEmpty())) {
-      lines.add("A time says for how long requests failed or hung. An outage or pause lasts a minute.");
+      lines.add("Times say for how long requests failed or hung. An outage or pause lasts 60 s plus one test run.");
     }
     cells.stream()
         .filter(

@@ -80,7 +80,7 @@ public final class FaultTimeline {
   /**
    * Returns what users saw since a fault began. Without requests, the runs of the tests stand in.
    *
-   * @param steps those of the check, which name a fault that has landed at an event
+   * @param steps those of the check. They name the fault if it had no step of its own, as in a trap
    */
   public UserImpact impact(long faultNanos, List<WalkStep> steps, Optional<Outcomes> requests) {
     List<UserImpact.Mark> marks = new ArrayList<>();

@@ -164,7 +164,7 @@ public enum ServiceFault {
     }
   };
 
-  /** The calls at which a first start is interrupted, as far as it makes so many. */
+  /** The numbers of the calls at which a first start is interrupted. */
   static final List<Integer> MOMENTS = List.of(6, 24, 96, 384, 1_536);
 
   private static final WalkStep SHORT = new WalkStep.Wait(1_000_000_000L);

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The warnings of a search, one for each bug. The scenario of each is strict, so that {@code
- * replay}, {@code recheck} and {@code --known} treat it as that of a failure. Thread-safe.
+ * The warnings of a search, one for each bug. Each has a strict scenario, in which the warning is a
+ * failure for {@code replay}, {@code recheck} and {@code --known}. Thread-safe.
  */
 final class WarningList {
   private static final String FOLDER = "warnings";

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Takes a step that breaks a call, and afterwards adds what it has seen to the stack's recovery.
+ * Breaks one call, and later checks whether that has lost a write or stopped the stack.
  */
 final class CallBreaker {
   private static final long SECOND = 1_000_000_000L;

@@ -7,8 +7,8 @@ import dev.ordeal.harness.walk.WalkStep;
 import java.util.function.Consumer;
 
 /**
- * Hears each fault of a walk just before it lands. It sees to it that requests or the tests are
- * under way then, and notes the fault for the evidence.
+ * Gets repeated requests or a run of the tests under way just before each fault of a walk, and adds
+ * the fault to the timeline.
  */
 final class FaultMoments {
   /** What is under way at a fault, if no requests are repeated. */

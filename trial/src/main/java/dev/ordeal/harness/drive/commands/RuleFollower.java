@@ -23,7 +23,7 @@ final class RuleFollower {
     /** Returns the steps since the stack was last known to work. */
     List<WalkStep> newSteps();
 
-    /** Hears that the next steps restart a service to repair the stack, and are no fault. */
+    /** Hears that a service is about to be restarted as a repair. That restart is not a fault. */
     void repairing(String service);
   }
 

@@ -27,7 +27,7 @@ final class SentRequest implements CallTaps.Observer {
       return endedNanos - beganNanos;
     }
 
-    /** Says what it has got, without any of its values. */
+    /** Describes the answer by its status alone, since its body may be secret. */
     String words() {
       return answer.map(each -> "got " + each.status()).orElse("got no answer");
     }
@@ -44,7 +44,7 @@ final class SentRequest implements CallTaps.Observer {
   private final CompletableFuture<Reply> reply;
   private volatile boolean isDelivered;
 
-  /** Sends it. The clock must be that of the trial, which any thread can read on Docker. */
+  /** Sends the request. Any thread must be able to read the clock. */
   SentRequest(Exchange recorded, RequestSender sender, LongSupplier clock) {
     beganNanos = clock.getAsLong();
     Optional<CallTaps.Handle> handle = recorded.resend(sender, this);

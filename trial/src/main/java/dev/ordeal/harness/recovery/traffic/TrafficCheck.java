@@ -83,7 +83,7 @@ record TrafficCheck(Function<Exchange, SentRequest> sender) {
     return new Load(requests, usualNanos, rate, width, unqueued, SECOND + 2 * slowest);
   }
 
-  /** Sends so many at once, and returns how long the slowest took if all got their usual answer. */
+  /** Sends requests at once. Returns the time of the slowest, unless any answer was unusual. */
   private Optional<Long> together(List<RepeatedRequest> requests, int count) {
     List<SentRequest> sent =
         IntStream.range(0, count)
