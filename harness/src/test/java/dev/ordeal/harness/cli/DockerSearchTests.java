@@ -160,7 +160,7 @@ class DockerSearchTests {
     Result result =
         explore(with(FIXED, "services: {counter: {restart: 'no', command: 'ls /no-config'}}"));
 
-    assertEnds(result, 2, "counter stays down", "/no-config", "8 of 8 cells were not tried");
+    assertEnds(result, 2, "counter stays down", "/no-config", "15 of 15 cells were not tried");
   }
 
   @Test
@@ -257,7 +257,7 @@ class DockerSearchTests {
             FIXED,
             "services: {web: {command: [sh, -c, 'echo >>/starts; [ $$(wc -l </starts) != 3 ] && exec perl /app/web.pl'], restart: 'no'}}");
 
-    Result result = explore(files, "--services=web", "--seeds=2");
+    Result result = explore(files, "--services=web", "--nemesis=main", "--seeds=2");
 
     assertEnds(result, 1, "web, restart: NEVER");
     assertThat(Files.readString(folder.resolve("explore/latest/shrunk.scenario")))
@@ -279,7 +279,7 @@ class DockerSearchTests {
             .formatted(BUGGY));
 
     assertEnds(
-        explore(BUGGY, "--shard=1/8", "--json", "--known=" + known),
+        explore(BUGGY, "--nemesis=main", "--shard=1/8", "--json", "--known=" + known),
         0,
         "NEVER",
         "\"state\":\"known\"");

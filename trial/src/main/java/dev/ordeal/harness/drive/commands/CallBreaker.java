@@ -22,9 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/**
- * Breaks one call, and later checks whether that has lost a write or stopped the stack.
- */
+/** Breaks one call, and later checks whether that has lost a write or stopped the stack. */
 final class CallBreaker {
   private static final long SECOND = 1_000_000_000L;
 

@@ -2,6 +2,8 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.WalkStep;
 import java.util.function.Consumer;
@@ -11,19 +13,19 @@ import java.util.function.Consumer;
  * the fault to the timeline.
  */
 final class FaultMoments {
-  /** What is under way at a fault, if no requests are repeated. */
-  enum Company {
-    NOTHING,
-    /** A run of the tests meets the first fault of each check. */
-    TESTS_AT_FIRST_FAULT,
-    /** Downtime is forbidden, so a run of the tests must meet each graceful stop. */
-    TESTS_AT_EACH_STOP
+  /** When a run of the tests must be under way. */
+  enum AmidTests {
+    NEVER,
+    /** At the first fault of each check, unless requests are being repeated. */
+    WITHOUT_REQUESTS,
+    ALWAYS
   }
 
   private final RunningTrial trial;
   private final RecoveryEvidence evidence;
   private final FaultTraffic traffic;
-  private final Consumer<Runnable> amidTests;
+  private final TestRuns runs;
+  private final Consumer<Observation> ranInFault;
   private WalkStep present = new WalkStep.Wait(0);
   private boolean isRepairing;
   private boolean hasHadFault;
@@ -31,17 +33,19 @@ final class FaultMoments {
   /**
    * Creates one for a trial.
    *
-   * @param amidTests starts the tests, and calls back in the middle of their run
+   * @param ranInFault hears each run of the tests that it has started
    */
   FaultMoments(
       RunningTrial trial,
       RecoveryEvidence evidence,
       FaultTraffic traffic,
-      Consumer<Runnable> amidTests) {
+      TestRuns runs,
+      Consumer<Observation> ranInFault) {
     this.trial = trial;
     this.evidence = evidence;
     this.traffic = traffic;
-    this.amidTests = amidTests;
+    this.runs = runs;
+    this.ranInFault = ranInFault;
   }
 
   private long now() {
@@ -84,7 +88,7 @@ final class FaultMoments {
     evidence.timeline().add(now(), "Ordeal restarts " + service + ", to see whether that helps");
   }
 
-  void injecting(Company company, Runnable inject) {
+  void injecting(AmidTests amid, Runnable inject) {
     if (isRepairing) {
       inject.run();
       return;
@@ -100,15 +104,15 @@ final class FaultMoments {
           if (isFirst && step instanceof WalkStep.Out out && out.way() == WalkStep.Way.KILL) {
             evidence.beforeFault();
           }
-          if (isFirst && company == Company.TESTS_AT_FIRST_FAULT && !traffic.isSending()) {
-            amidTests.accept(noted);
+          if (needsTests(amid, isFirst)) {
+            amidTests(noted);
           } else {
             traffic.surge(noted);
           }
         });
   }
 
-  void stopping(String node, Company company, Runnable stop) {
+  void stopping(String node, AmidTests amid, Runnable stop) {
     Runnable noted =
         () -> {
           evidence.stops().began(node, now());
@@ -118,13 +122,25 @@ final class FaultMoments {
     prepare(
         isFirst -> {
           Runnable amidRequests = () -> traffic.meetStop(serviceOf(node), noted);
-          if (company == Company.TESTS_AT_EACH_STOP
-              || (isFirst && company == Company.TESTS_AT_FIRST_FAULT && !traffic.isSending())) {
-            amidTests.accept(amidRequests);
+          if (needsTests(amid, isFirst)) {
+            amidTests(amidRequests);
           } else {
             amidRequests.run();
           }
         });
+  }
+
+  private boolean needsTests(AmidTests amid, boolean isFirstFault) {
+    return runs.tests().isIdle()
+        && (amid == AmidTests.ALWAYS
+            || (amid == AmidTests.WITHOUT_REQUESTS && isFirstFault && !traffic.isSending()));
+  }
+
+  private void amidTests(Runnable fault) {
+    runs.run(
+        Urgency.HIGH,
+        () -> trial.scheduler().schedule(now() + runs.baseline().runNanos() / 2, fault),
+        ranInFault);
   }
 
   private String serviceOf(String node) {

@@ -1,9 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.BrokenCall;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.DiscardedFiles;
@@ -29,9 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
@@ -45,12 +41,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   private RunningTrial trial;
   private Driving driver;
   private CommandHistory history;
-  private SuiteRunner tests;
-
-  /** Takes the place of the tests until the set-up has succeeded. */
-  private Optional<SuiteRunner> setup = Optional.empty();
-
-  private ServiceExits exits;
+  private TestRuns runs;
   private RecoveryEvidence evidence;
   private Optional<ItemClients> items;
   private Optional<CallSteps> calls = Optional.empty();
@@ -62,13 +53,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   /** Present from the beginning of an interrupted start until the tests have passed. */
   private Optional<FirstStart> firstStart = Optional.empty();
 
-  private Optional<Baseline> baseline = Optional.empty();
   private RecoveryListener listener;
-  private long lastRunNanos;
-
-  /** How long the runs before the first fault have waited for their turns. */
-  private long waitedAtStartNanos;
-
   private long lateNanos;
 
   /** When the tests first passed. An interrupted start counts as a fault until then. */
@@ -108,7 +93,6 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     this.driver = driver;
     history = new CommandHistory(trial.recorder());
     listener = walk.orElse(null) instanceof RecoveryListener own ? own : RecoveryListener.NONE;
-    exits = new ServiceExits((Containers) trial.deployment());
     evidence = new RecoveryEvidence(trial, settings);
     items =
         suite
@@ -117,27 +101,16 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     if (!listener.equals(RecoveryListener.NONE)) {
       endIfUnwanted();
     }
-    tests =
-        new SuiteRunner(
-            trial.scheduler(),
-            history,
-            suite.checks().stream()
-                .flatMap(check -> PlacedCheck.of(trial, check).stream())
-                .toList(),
-            () ->
-                suite.onlyWrites()
-                    ? OptionalInt.of(items.orElseThrow().newId())
-                    : OptionalInt.empty(),
-            listener);
+    runs = new TestRuns(trial, suite, settings, history, items, listener);
     boolean interruptsStart = walk.filter(Walk::interruptsStart).isPresent();
     // Items that are handed in all the time are traffic enough, and health checks send no request.
     mode =
         interruptsStart || suite.onlyWrites() || suite.isOfHealth()
             ? TrafficMode.OFF
             : settings.get(CommandWorkload.TRAFFIC);
-    source = new TrafficSource(trial, mode, tests, this::runLimit, this::recorder, listener);
+    source = new TrafficSource(trial, mode, runs, listener);
     traffic = new FaultTraffic(trial.scheduler(), source, evidence);
-    moments = new FaultMoments(trial, evidence, traffic, this::amidTests);
+    moments = new FaultMoments(trial, evidence, traffic, runs, this::ranInFault);
     if (interruptsStart) {
       driver.beginFaults(walk);
       return;
@@ -155,27 +128,16 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   /** Runs the set-up until it succeeds, and then the tests until they pass. */
   private void start(Consumer<RecoveryResult> then) {
     Duration limit = settings.get(CommandWorkload.SETUP_LIMIT);
-    setup =
-        suite
-            .setup()
-            .map(
-                command ->
-                    new SuiteRunner(
-                        trial.scheduler(),
-                        history,
-                        PlacedCheck.of(trial, command).subList(0, 1),
-                        OptionalInt::empty,
-                        listener));
-    if (setup.isEmpty()) {
+    if (!runs.needsSetup()) {
       follow(new StartRule(now(), limit), then);
       return;
     }
     follow(
         new SetupRule(now(), limit),
         result -> {
-          setup = Optional.empty();
+          runs.endSetup();
           if (result.outcome().isPass()) {
-            follow(new StartRule(now(), limit), then);
+            start(then);
           } else {
             then.accept(result);
           }
@@ -185,7 +147,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   private void beginTraffic(Runnable then) {
     source.begin(
         beside -> {
-          beside.ifPresent(this::noteLength);
+          beside.ifPresent(runs::noteLength);
           beside
               .flatMap(Observation::testError)
               .ifPresentOrElse(
@@ -196,17 +158,8 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   }
 
   private void started(Runnable then) {
-    Map<String, Long> startNanos = exits.watchRunning(waitedAtStartNanos);
-    // A service may have been starting while this copy waited, and no wait must shrink by that.
-    listener
-        .firstBaseline()
-        .ifPresent(
-            first ->
-                startNanos.replaceAll(
-                    (name, own) -> Math.max(own, first.startNanos().getOrDefault(name, 0L))));
-    baseline = Optional.of(new Baseline(lastRunNanos, startNanos));
+    runs.started();
     readyNanos = now();
-    listener.started(baseline.get());
     if (firstStart.isEmpty()) {
       soundNanos = now();
       evidence.beforeFault();
@@ -237,8 +190,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   @Override
   public void take(WalkStep step, Runnable then) {
     if (step instanceof WalkStep.RunSuite run) {
-      tests.run(
-          runLimit(),
+      runs.run(
           Urgency.HIGH,
           done -> {
             ranInFault(done);
@@ -269,14 +221,9 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     }
   }
 
-  private RunRecorder recorder() {
-    CallTaps taps = ((Containers) trial.deployment()).taps(suite.ownService());
-    return new RunRecorder(trial.scheduler(), taps, tests, this::runLimit, items);
-  }
-
   private void learnCalls(Runnable then) {
     traffic.stop();
-    calls = calls.or(() -> Optional.of(new CallSteps(trial.scheduler(), recorder())));
+    calls = calls.or(() -> Optional.of(new CallSteps(trial.scheduler(), runs.recorder())));
     calls
         .get()
         .learn(
@@ -319,31 +266,24 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
 
   @Override
   public void injecting(Runnable inject) {
-    moments.injecting(company(), inject);
+    moments.injecting(amidTests(), inject);
   }
 
+  /** Where downtime is forbidden and no clients write, a run of the tests must meet the stop. */
   @Override
   public void stopping(String node, Runnable stop) {
-    if (items.isEmpty() && settings.get(CommandWorkload.NO_DOWNTIME) && tests.isIdle()) {
-      evidence.aimedAtStop(baseline.orElseThrow().runNanos());
-      moments.stopping(node, FaultMoments.Company.TESTS_AT_EACH_STOP, stop);
+    if (items.isEmpty() && settings.get(CommandWorkload.NO_DOWNTIME) && runs.tests().isIdle()) {
+      evidence.aimedAtStop(runs.baseline().runNanos());
+      moments.stopping(node, FaultMoments.AmidTests.ALWAYS, stop);
     } else {
-      moments.stopping(node, company(), stop);
+      moments.stopping(node, amidTests(), stop);
     }
   }
 
-  private FaultMoments.Company company() {
-    return mode != TrafficMode.OFF && items.isEmpty() && tests.isIdle() && listener.wantsTraffic()
-        ? FaultMoments.Company.TESTS_AT_FIRST_FAULT
-        : FaultMoments.Company.NOTHING;
-  }
-
-  private void amidTests(Runnable fault) {
-    tests.run(
-        runLimit(),
-        Urgency.HIGH,
-        () -> trial.scheduler().schedule(now() + baseline.orElseThrow().runNanos() / 2, fault),
-        this::ranInFault);
+  private FaultMoments.AmidTests amidTests() {
+    return mode != TrafficMode.OFF && items.isEmpty() && listener.wantsTraffic()
+        ? FaultMoments.AmidTests.WITHOUT_REQUESTS
+        : FaultMoments.AmidTests.NEVER;
   }
 
   @Override
@@ -367,19 +307,20 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   }
 
   private void awaitRecovery(Patience patience, Consumer<RecoveryResult> then) {
-    tests.whenIdle(
-        () -> {
-          RecoveryRule rule = recovery(patience);
-          long endedNanos = trial.nemesis().changedAtNanos();
-          Consumer<RecoveryResult> rest =
-              judged ->
-                  judgeItems(
-                      judged, patience, all -> traffic.judge(all, endedNanos, limit(), then));
-          follow(
-              rule,
-              patience == Patience.FIRST_LOOK ? Urgency.FOLLOWED : Urgency.HIGH,
-              result -> judgeCall(rule, result, rest));
-        });
+    runs.tests()
+        .whenIdle(
+            () -> {
+              RecoveryRule rule = recovery(patience);
+              long endedNanos = trial.nemesis().changedAtNanos();
+              Consumer<RecoveryResult> rest =
+                  judged ->
+                      judgeItems(
+                          judged, patience, all -> traffic.judge(all, endedNanos, limit(), then));
+              follow(
+                  rule,
+                  patience == Patience.FIRST_LOOK ? Urgency.FOLLOWED : Urgency.HIGH,
+                  result -> judgeCall(rule, result, rest));
+            });
   }
 
   private void judgeCall(RecoveryRule rule, RecoveryResult result, Consumer<RecoveryResult> then) {
@@ -389,7 +330,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
 
   /** Items come first and alone, since the tests are not to blame for a backlog. */
   private void watch(WalkStep.WatchSuite step, Consumer<RecoveryResult> then) {
-    Runnable ofTests = () -> follow(new ControlRule(baseline.orElseThrow(), step, now()), then);
+    Runnable ofTests = () -> follow(new ControlRule(runs.baseline(), step, now()), then);
     if (items.isEmpty()) {
       ofTests.run();
       return;
@@ -406,7 +347,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     trial
         .scheduler()
         .schedule(
-            now() + Math.max(step.nanos(), baseline.orElseThrow().watchLength().toNanos()),
+            now() + Math.max(step.nanos(), runs.baseline().watchLength().toNanos()),
             () ->
                 items
                     .get()
@@ -421,7 +362,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     } else {
       // The item of a broken call may have been refused, which says nothing of later ones.
       Duration wait =
-          patience == Patience.FIRST_LOOK ? patience.of(limit(), baseline.orElseThrow()) : limit();
+          patience == Patience.FIRST_LOOK ? patience.of(limit(), runs.baseline()) : limit();
       items.get().writeOne(() -> items.get().judge(result, wait, then));
     }
   }
@@ -437,7 +378,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     // A run that merely stands in for traffic makes further requests while the service is away.
     if (!suite.isOfHealth()
         && (mode == TrafficMode.OFF || settings.get(CommandWorkload.NO_DOWNTIME))) {
-      evidence.stops().requestEnded(run.beganNanos(), tests::runsOn, run.testError());
+      evidence.stops().requestEnded(run.beganNanos(), runs.tests()::runsOn, run.testError());
     }
     if (run.testError().isEmpty()
         && !trial.nemesis().inForce().isEmpty()
@@ -479,32 +420,9 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     amidWrites(then);
   }
 
-  /**
-   * Any command fails in a stopped container, so the service that runs the tests stays up if there
-   * are others. Tests on the host may enter any container, so they find idle ones.
-   */
   private void runWhileDown() {
     traffic.stop();
-    Containers containers = (Containers) trial.deployment();
-    List<String> running =
-        containers.statuses().stream()
-            .filter(each -> each.life() != Containers.Life.STOPPED)
-            .map(Containers.Status::service)
-            .distinct()
-            .toList();
-    List<String> others = running.stream().filter(each -> !suite.runsIn(each)).toList();
-    List<String> stopped =
-        others.isEmpty() || suite.isOfHealth() || suite.onlyWrites() ? running : others;
-    stopped.forEach(containers::killForGood);
-    if (suite.runsOnHost()) {
-      containers.leaveIdle(stopped);
-    }
-    trial
-        .scheduler()
-        .execute(
-            () ->
-                tests.run(
-                    runLimit(), Urgency.USUAL, run -> end(ControlRule.whileDown(run, stopped))));
+    runs.runWhileDown(this::end);
   }
 
   /** The final phase would wait for the nodes, and so hide how long the recovery takes. */
@@ -563,10 +481,10 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
             soundNanos,
             Math.max(Math.max(readyNanos, soundNanos), trial.nemesis().changedAtNanos()),
             List.copyOf(runsInFaults),
-            exits.look(),
+            runs.newExits(),
             passedInFault || call.filter(BrokenCall::testsPassed).isPresent());
     return new RecoveryRule(
-        baseline.orElseThrow(),
+        runs.baseline(),
         faults,
         limit(),
         patience,
@@ -593,10 +511,6 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
         .toList();
   }
 
-  private Duration runLimit() {
-    return baseline.map(Baseline::runLimit).orElse(settings.get(CommandWorkload.LIMIT));
-  }
-
   private void follow(Rule rule, Consumer<RecoveryResult> then) {
     follow(rule, Urgency.USUAL, then);
   }
@@ -607,40 +521,25 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
 
   @Override
   public void observe(Urgency urgency, Consumer<Observation> then) {
-    if (baseline.isPresent() && hasNewFaults()) {
+    if (runs.hasStarted() && hasNewFaults()) {
       traffic.faultsEnded(trial.nemesis().changedAtNanos());
     }
-    Optional<TrafficRecorder> recorder = source.recorder().filter(any -> setup.isEmpty());
+    Optional<TrafficRecorder> recorder = source.recorder().filter(any -> !runs.needsSetup());
     recorder.ifPresent(TrafficRecorder::prepare);
-    setup
-        .orElse(tests)
-        .run(
-            runLimit(),
-            urgency,
-            () -> {
-              calls.ifPresent(CallSteps::checking);
-              recorder.ifPresent(TrafficRecorder::runBegins);
-            },
-            run -> {
-              Optional<String> interference =
-                  ((Containers) trial.deployment()).interference(baseline.isEmpty());
-              if (interference.isPresent()) {
-                endUnfit(interference.get());
-                return;
-              }
-              noteLength(run);
-              Observation seen = run.with(exits.look());
-              calls.ifPresent(each -> each.checked(seen));
-              recorder.ifPresent(each -> each.ran(seen));
-              firstStart.ifPresent(each -> each.observed(seen));
-              evidence.timeline().ran(seen);
-              then.accept(seen);
-            });
-  }
-
-  private void noteLength(Observation run) {
-    lastRunNanos = run.endedNanos() - run.beganNanos();
-    waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
+    runs.observe(
+        urgency,
+        () -> {
+          calls.ifPresent(CallSteps::checking);
+          recorder.ifPresent(TrafficRecorder::runBegins);
+        },
+        run -> {
+          calls.ifPresent(each -> each.checked(run));
+          recorder.ifPresent(each -> each.ran(run));
+          firstStart.ifPresent(each -> each.observed(run));
+          evidence.timeline().ran(run);
+          then.accept(run);
+        },
+        this::endUnfit);
   }
 
   private RecoveryResult tell(RecoveryResult plain) {

@@ -9,12 +9,10 @@ import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.recovery.calls.UsualAnswers;
 import dev.ordeal.nemesis.Scheduler;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Runs the tests, or sends one of their requests again, while the taps of the stack follow. */
 final class RunRecorder {
@@ -29,24 +27,17 @@ final class RunRecorder {
 
   private final Scheduler scheduler;
   private final CallTaps taps;
-  private final SuiteRunner tests;
-  private final Supplier<Duration> runLimit;
+  private final TestRuns tests;
   private final Optional<ItemClients> items;
   private final CallNames names = new CallNames();
   private final UsualAnswers usual = new UsualAnswers();
   private Optional<RecordedRun> present = Optional.empty();
   private Optional<String> problem = Optional.empty();
 
-  RunRecorder(
-      Scheduler scheduler,
-      CallTaps taps,
-      SuiteRunner tests,
-      Supplier<Duration> runLimit,
-      Optional<ItemClients> items) {
+  RunRecorder(Scheduler scheduler, CallTaps taps, TestRuns tests, Optional<ItemClients> items) {
     this.scheduler = scheduler;
     this.taps = taps;
     this.tests = tests;
-    this.runLimit = runLimit;
     this.items = items;
   }
 
@@ -92,7 +83,7 @@ final class RunRecorder {
     RecordedRun run = new RecordedRun(names, fault, scheduler::now);
     Consumer<Observation> ended = seen -> then.accept(new Ended(run, seen));
     if (items.isEmpty()) {
-      tests.run(runLimit.get(), urgency, () -> hearCalls(run), ended);
+      tests.run(urgency, () -> hearCalls(run), ended);
       return;
     }
     hearCalls(run);
@@ -102,7 +93,7 @@ final class RunRecorder {
         .writeOne(
             () -> {
               run.allowResends(true);
-              tests.run(runLimit.get(), urgency, ended);
+              tests.run(urgency, ended);
             });
   }
 

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Makes the traffic of one copy of a stack from its tests, and makes it anew when its requests are
@@ -42,9 +41,7 @@ final class TrafficSource {
 
   private final RunningTrial trial;
   private final TrafficMode mode;
-  private final SuiteRunner tests;
-  private final Supplier<Duration> runLimit;
-  private final Supplier<RunRecorder> recorders;
+  private final TestRuns runs;
   private final RecoveryListener listener;
   private final Map<Set<String>, RequestSender> senders = new HashMap<>();
   private Optional<TrafficRecorder> recorder = Optional.empty();
@@ -52,21 +49,13 @@ final class TrafficSource {
   private long recordedNanos;
   private int runsAtRecording;
 
-  TrafficSource(
-      RunningTrial trial,
-      TrafficMode mode,
-      SuiteRunner tests,
-      Supplier<Duration> runLimit,
-      Supplier<RunRecorder> recorders,
-      RecoveryListener listener) {
+  TrafficSource(RunningTrial trial, TrafficMode mode, TestRuns runs, RecoveryListener listener) {
     this.trial = trial;
     this.mode = mode;
-    this.tests = tests;
-    this.runLimit = runLimit;
-    this.recorders = recorders;
+    this.runs = runs;
     this.listener = listener;
     if (mode.repeatsRequests()) {
-      recorder = Optional.of(new TrafficRecorder(recorders.get()));
+      recorder = Optional.of(new TrafficRecorder(runs.recorder()));
     }
   }
 
@@ -102,13 +91,12 @@ final class TrafficSource {
       return;
     }
     recordedNanos = now();
-    runsAtRecording = tests.runs();
+    runsAtRecording = runs.tests().runs();
     Traffic made = traffic.get();
     made.begin(
         isSending -> {
           listener.sends(isSending ? made.note() : UNREPEATABLE);
-          tests.run(
-              runLimit.get(),
+          runs.run(
               Urgency.USUAL,
               run -> {
                 if (isSending && run.isGood()) {
@@ -130,11 +118,11 @@ final class TrafficSource {
 
   /** Makes the traffic, or says why there is none. */
   private Optional<String> make(TrafficRecorder recording) {
-    Optional<TrafficRecorder.Runs> runs = recording.finish();
-    if (runs.isEmpty()) {
+    Optional<TrafficRecorder.Runs> both = recording.finish();
+    if (both.isEmpty()) {
       return recording.problem().map("Ordeal cannot see their requests: "::concat);
     }
-    Set<String> services = Traffic.servicesOf(runs.get().later());
+    Set<String> services = Traffic.servicesOf(both.get().later());
     if (services.isEmpty()) {
       return Optional.of("they send no request in plain HTTP to another container");
     }
@@ -148,8 +136,8 @@ final class TrafficSource {
     traffic =
         Optional.of(
             new Traffic(
-                runs.get().earlier(),
-                runs.get().later(),
+                both.get().earlier(),
+                both.get().later(),
                 mode,
                 senders.get(services),
                 trial.scheduler()::execute,
@@ -160,23 +148,22 @@ final class TrafficSource {
   /** Records the tests again, and begins the traffic of those runs. */
   void renew(Runnable then) {
     stop();
-    recorder = Optional.of(new TrafficRecorder(recorders.get()));
+    recorder = Optional.of(new TrafficRecorder(runs.recorder()));
     record(recorder.get(), MOST_RUNS, () -> begin(run -> then.run()));
   }
 
-  private void record(TrafficRecorder recording, int runs, Runnable then) {
-    if (recording.isComplete() || runs == 0) {
+  private void record(TrafficRecorder recording, int count, Runnable then) {
+    if (recording.isComplete() || count == 0) {
       then.run();
       return;
     }
     recording.prepare();
-    tests.run(
-        runLimit.get(),
+    runs.run(
         Urgency.USUAL,
         recording::runBegins,
         run -> {
           recording.ran(run);
-          record(recording, runs - 1, then);
+          record(recording, count - 1, then);
         });
   }
 
@@ -198,23 +185,21 @@ final class TrafficSource {
             return;
           }
           long age = Math.max(now() - recordedNanos, Math.min(limit.toNanos(), RETURN_NANOS));
-          int runs = Math.min(MOST_CONTROL_RUNS, tests.runs() - runsAtRecording);
-          renew(() -> runUntil(now() + age, Math.max(1, runs), () -> compare(old, then)));
+          int count = Math.min(MOST_CONTROL_RUNS, runs.tests().runs() - runsAtRecording);
+          renew(() -> runUntil(now() + age, Math.max(1, count), () -> compare(old, then)));
         });
   }
 
-  private void runUntil(long untilNanos, int runs, Runnable then) {
-    if (runs == 0) {
+  private void runUntil(long untilNanos, int count, Runnable then) {
+    if (count == 0) {
       then.run();
       return;
     }
     trial
         .scheduler()
         .schedule(
-            now() + Math.max(0, untilNanos - now()) / runs,
-            () ->
-                tests.run(
-                    runLimit.get(), Urgency.USUAL, any -> runUntil(untilNanos, runs - 1, then)));
+            now() + Math.max(0, untilNanos - now()) / count,
+            () -> runs.run(Urgency.USUAL, any -> runUntil(untilNanos, count - 1, then)));
   }
 
   private void compare(Traffic old, Consumer<List<String>> then) {
