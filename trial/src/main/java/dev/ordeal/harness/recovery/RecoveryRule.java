@@ -203,6 +203,13 @@ public final class RecoveryRule implements Rule {
         && last.endedNanos() - faults.endedNanos() >= baseline.suspicionNanos();
   }
 
+  /** Returns when a further failed run would next change anything, after a run that has failed. */
+  public long nextDecisionNanos() {
+    return phase == Phase.WAITING && !isWaitingLong()
+        ? Math.min(watch.deadlineNanos(), faults.endedNanos() + baseline.suspicionNanos())
+        : watch.deadlineNanos();
+  }
+
   /** Describes a stack that is waited for long, or is down, with the new errors in its logs. */
   public Optional<List<String>> suspicion(Supplier<Map<String, List<Containers.LogEntry>>> logs) {
     if (!isWaitingLong() && phase == Phase.WAITING) {

@@ -189,6 +189,21 @@ public enum ServiceFault {
     return Stream.of(values()).filter(column -> faults.contains(column.fault)).toList();
   }
 
+  /** Faults that a stack is likely to survive or fail together. */
+  public enum Group {
+    SAME_ADDRESS,
+    OTHER_ADDRESS,
+    FIRST_START
+  }
+
+  public Group group() {
+    return switch (this) {
+      case FAILOVER, NEW_ADDRESS -> Group.OTHER_ADDRESS;
+      case FIRST_START -> Group.FIRST_START;
+      default -> Group.SAME_ADDRESS;
+    };
+  }
+
   public String words() {
     return this == NO_DNS ? "no DNS" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }

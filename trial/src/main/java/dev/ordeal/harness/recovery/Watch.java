@@ -67,11 +67,15 @@ final class Watch {
   }
 
   boolean hasFailed() {
-    boolean isLate = last().beganNanos() - runs.get(0).beganNanos() >= patienceNanos;
+    boolean isLate = last().beganNanos() >= deadlineNanos();
     // Waiting does not start a service that has no restart policy.
     return !last().isGood()
         && (isLate || !last().down().isEmpty())
         && (streak >= LEAST_ERRORS || keepsReturning());
+  }
+
+  long deadlineNanos() {
+    return runs.get(0).beganNanos() + patienceNanos;
   }
 
   boolean keepsReturning() {

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /** Has repeated requests meet each fault, and gives the evidence what they saw. */
 final class FaultTraffic {
   private static final long SECOND = 1_000_000_000L;
-  private static final long POLL_NANOS = 2_000_000L;
+  private static final long POLL_NANOS = 5_000_000L;
 
   /** A surge needs this long to reach the stack's pools. */
   private static final long SURGE_LEAD_NANOS = 50_000_000L;
@@ -20,6 +20,7 @@ final class FaultTraffic {
   /** Then the traffic is lowered, so that it cannot keep a stack from recovering. */
   private static final long FULL_AFTER_FAULT_NANOS = 10 * SECOND;
 
+  private static final long LONGEST_DELAY_NANOS = 60 * SECOND;
   private static final long CALM_NANOS = 2 * SECOND;
   private static final long LONGEST_WAIT_FOR_CALM_NANOS = 30 * SECOND;
 
@@ -120,12 +121,24 @@ final class FaultTraffic {
         });
   }
 
+  /**
+   * Puts the next run of the tests off while their requests hang, for at most a minute and until a
+   * given time. It would hang too, and keep the other copies from running theirs.
+   */
+  void awaitAnswers(long untilNanos, Runnable then) {
+    await(
+        () -> source.sending().filter(Traffic::isHanging).isEmpty(),
+        Math.min(LONGEST_DELAY_NANOS, untilNanos - scheduler.now()),
+        then);
+  }
+
   private void await(BooleanSupplier condition, long nanos, Runnable then) {
+    long untilNanos = scheduler.now() + nanos;
     if (condition.getAsBoolean() || nanos <= 0) {
       then.run();
     } else {
       scheduler.schedule(
-          scheduler.now() + POLL_NANOS, () -> await(condition, nanos - POLL_NANOS, then));
+          scheduler.now() + POLL_NANOS, () -> await(condition, untilNanos - scheduler.now(), then));
     }
   }
 

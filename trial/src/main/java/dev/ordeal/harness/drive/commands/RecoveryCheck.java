@@ -292,6 +292,11 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   }
 
   @Override
+  public void awaitChance(long untilNanos, Runnable then) {
+    traffic.awaitAnswers(untilNanos, then);
+  }
+
+  @Override
   public void repairing(String service) {
     moments.repairing(service);
   }

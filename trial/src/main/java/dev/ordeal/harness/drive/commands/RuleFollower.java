@@ -20,6 +20,9 @@ final class RuleFollower {
     /** Runs the tests, and adds the services that are in trouble. It may end the trial instead. */
     void observe(Urgency urgency, Consumer<Observation> then);
 
+    /** Calls back once a run of the tests has a chance to pass, and at this time at the latest. */
+    void awaitChance(long untilNanos, Runnable then);
+
     /** Returns the steps since the stack was last known to work. */
     List<WalkStep> newSteps();
 
@@ -65,7 +68,14 @@ final class RuleFollower {
             then.accept(done.result());
           } else {
             Urgency ofNext = urgencyAfter(run);
-            carryOut(next, () -> follow(ofNext, then));
+            Runnable again = () -> follow(ofNext, then);
+            if (rule instanceof RecoveryRule recovery
+                && next instanceof Rule.RunAt
+                && !run.isGood()) {
+              carryOut(next, () -> check.awaitChance(recovery.nextDecisionNanos(), again));
+            } else {
+              carryOut(next, again);
+            }
           }
         });
   }

@@ -94,7 +94,7 @@ final class TableCells {
     if (!cell.cell().isFirstStart()) {
       return true;
     }
-    List<CellTrials> earlier = ofSameService(cell).takeWhile(other -> !other.equals(cell)).toList();
+    List<CellTrials> earlier = alike(cell).takeWhile(other -> !other.equals(cell)).toList();
     return !isInDoubt(cell)
         && earlier.stream().noneMatch(CellTrials::hadNoEffect)
         && earlier.stream().filter(other -> !other.isSettled()).count() < 2;
@@ -104,21 +104,22 @@ final class TableCells {
     return cells.stream().filter(CellTrials::isOpen);
   }
 
-  /** A first start says nothing of the other faults of its service, and they nothing of it. */
-  private Stream<CellTrials> ofSameService(CellTrials cell) {
+  /** Returns the cells of the same service whose faults are likely to fail alike. */
+  private Stream<CellTrials> alike(CellTrials cell) {
     return cells.stream()
         .filter(other -> other.cell().service().equals(cell.cell().service()))
-        .filter(other -> other.cell().isFirstStart() == cell.cell().isFirstStart());
+        .filter(other -> other.cell().fault().group() == cell.cell().fault().group());
   }
 
-  /** Returns whether a cell's service has failed or is suspected, so that it is likely to fail. */
+  /**
+   * Returns whether a cell like this one has failed or is suspected, so that it is likely to fail.
+   */
   boolean isInDoubt(CellTrials cell) {
-    return ofSameService(cell).anyMatch(other -> other.hasFailed() || other.isSuspected());
+    return alike(cell).anyMatch(other -> other.hasFailed() || other.isSuspected());
   }
 
   CellTrials.Next need(CellTrials cell) {
-    return cell.next(
-        limit, repeatsFailures && ofSameService(cell).noneMatch(CellTrials::isConfirmed));
+    return cell.next(limit, repeatsFailures && alike(cell).noneMatch(CellTrials::isConfirmed));
   }
 
   Stream<Job.OfCell> repeats() {
@@ -136,7 +137,7 @@ final class TableCells {
   private boolean awaitsOtherCell(CellTrials cell, Kind kind) {
     return (kind == Kind.RESTARTS || kind == Kind.AGAIN)
         && !cell.isBeingRepeated()
-        && ofSameService(cell).anyMatch(CellTrials::isBeingRepeated);
+        && alike(cell).anyMatch(CellTrials::isBeingRepeated);
   }
 
   /** Returns the trials that only lack their control. */
@@ -151,10 +152,10 @@ final class TableCells {
 
   /** Of the cells of one service, only the first that is suspected gets a copy for restarts. */
   boolean needsDiagnosis(CellTrials cell) {
-    return ofSameService(cell).noneMatch(CellTrials::isConfirmed)
+    return alike(cell).noneMatch(CellTrials::isConfirmed)
         && !stuck.containsKey(cell.cell().service().name())
-        && ofSameService(cell).noneMatch(other -> other.isOpen() && other.hasBegun(Kind.RESTARTS))
-        && ofSameService(cell)
+        && alike(cell).noneMatch(other -> other.isOpen() && other.hasBegun(Kind.RESTARTS))
+        && alike(cell)
             .filter(
                 other -> other.isOpen() && other.likelyNeed().equals(Optional.of(Kind.RESTARTS)))
             .findFirst()
@@ -197,8 +198,7 @@ final class TableCells {
   private boolean isSpent(CellTrials cell) {
     return failed.contains(cell.cell())
         || (cell.cell().isFirstStart()
-            && (!cell.isSettled()
-                || ofSameService(cell).anyMatch(other -> failed.contains(other.cell()))));
+            && (!cell.isSettled() || alike(cell).anyMatch(other -> failed.contains(other.cell()))));
   }
 
   void learn(Job.OfCell trial, Report report) {

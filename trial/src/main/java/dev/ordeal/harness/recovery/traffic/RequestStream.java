@@ -43,6 +43,7 @@ final class RequestStream {
   private final LongSupplier clock;
   private final Map<SentRequest, RepeatedRequest> underWay = new HashMap<>();
   private final Deque<Sample> samples = new ArrayDeque<>();
+  private final Map<RepeatedRequest, Outcomes.Fate> lastFates = new HashMap<>();
   private Load load;
   private int turn;
   private int leftOfSurge;
@@ -92,6 +93,7 @@ final class RequestStream {
       return;
     }
     Outcomes.Fate fate = fateOf(request, reply);
+    lastFates.put(request, fate);
     samples.add(
         new Sample(request, new Outcomes.Sample(reply.beganNanos(), reply.endedNanos(), fate)));
     if (samples.size() > MOST_SAMPLES) {
@@ -143,6 +145,11 @@ final class RequestStream {
     return lastTroubleNanos < nanos
         && underWay.keySet().stream()
             .allMatch(each -> clock.getAsLong() - each.beganNanos() < load.hangNanos());
+  }
+
+  /** Returns whether any of its requests was given up the last time that it was sent. */
+  synchronized boolean isHanging() {
+    return load.requests().stream().map(lastFates::get).anyMatch(Outcomes.Fate.UNANSWERED::equals);
   }
 
   /** Returns the slowest request that a service works on from its beginning to its end. */

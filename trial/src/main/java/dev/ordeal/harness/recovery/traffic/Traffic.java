@@ -178,6 +178,10 @@ public final class Traffic {
     return stream.flatMap(each -> each.slowestOf(service)).isPresent();
   }
 
+  public boolean isHanging() {
+    return stream.filter(RequestStream::isHanging).isPresent();
+  }
+
   public boolean isCalmSince(long nanos) {
     return stream.stream().allMatch(each -> each.isCalmSince(nanos));
   }
