@@ -117,7 +117,7 @@ class DockerTrafficTests {
         1,
         "FAILED  front does not recover after store is paused",
         "front stayed broken while its health check said healthy");
-    assertThat(folder.resolve("runs/runs/explore/latest/report.html"))
+    assertThat(folder.resolve("runs/explore/latest/report.html"))
         .content(ISO_8859_1)
         .contains("Ordeal restarts front")
         .doesNotContain("Latency of successful operations");

@@ -38,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   /** What the copies have said of their traffic since the table began. */
   private final List<TrafficNote> traffic = new ArrayList<>();
 
+  private final Set<String> trafficNotes = new HashSet<>();
   private ComposeTarget target;
   private RecoveryTrials trials;
   private RecoveryTally tally;
@@ -196,14 +198,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
     if (withJobs.isPresent()) {
       target = withJobs.get();
     } else if (milder.isPresent()) {
-      workload = workload.with(workload.settings().with(CommandWorkload.TRAFFIC, milder.get()));
-      String why =
-          "the tests could not judge beside their repeated requests: " + unfit.result().words();
-      notes.removeAll(traffic.stream().map(TrafficNote::words).toList());
-      note(
-          milder.get() == TrafficMode.READS
-              ? "Ordeal begins again and repeats only reads, since " + why
-              : TrafficNote.ofTests(why).words());
+      lowerTraffic(milder.get(), unfit.result());
     } else if (unfit.wasAmongCopies() && mayBeDisturbed(unfit.result())) {
       copies.runAlone();
       useOneCopy(
@@ -227,7 +222,28 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
         || target.suite().orElseThrow().usesHost();
   }
 
+  private void lowerTraffic(TrafficMode milder, RecoveryResult unfit) {
+    String why = "the tests could not judge beside their repeated requests: " + unfit.words();
+    useTraffic(workload.with(workload.settings().with(CommandWorkload.TRAFFIC, milder)));
+    noteTraffic(
+        milder == TrafficMode.READS
+            ? "Ordeal begins again and repeats only reads, since " + why
+            : TrafficNote.ofTests(why).words());
+  }
+
+  private void useTraffic(WorkloadPlan next) {
+    workload = next;
+    notes.removeAll(trafficNotes);
+  }
+
+  private void noteTraffic(String words) {
+    trafficNotes.add(words);
+    note(words);
+  }
+
+  /** The traffic gets another chance, since lowering it has not helped. */
   private void useOneCopy(String why) {
+    useTraffic(plan.space().workload());
     room = OptionalInt.of(1);
     note(DockerPlace.oneCopy(why));
   }
@@ -300,7 +316,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   @Override
   public void sends(TrafficNote begun) {
     if (traffic.stream().noneMatch(each -> each.hasRequests() == begun.hasRequests())) {
-      note(begun.words());
+      noteTraffic(begun.words());
     }
     traffic.add(begun);
   }

@@ -79,7 +79,7 @@ public final class Traffic {
   /** Returns the services that have answered a request of a run in plain HTTP. */
   public static Set<String> servicesOf(RecordedRun run) {
     return run.requests().stream()
-        .filter(each -> each.answer().isPresent())
+        .filter(each -> each.isRepeatable() && each.answer().isPresent())
         .map(Exchange::service)
         .collect(Collectors.toSet());
   }
