@@ -140,7 +140,9 @@ public final class DockerCells {
     Predicate<Cell> canWait =
         cell ->
             !isMain(cell.fault())
-                && (hasTimeLimit || (isUnneeded.test(cell) && !cell.isFirstStart()));
+                && (hasTimeLimit
+                    || (isUnneeded.test(cell)
+                        && cell.fault().group() == ServiceFault.Group.OTHER_ADDRESS));
     return trials.cells().stream()
         .limit(most)
         .sorted(
