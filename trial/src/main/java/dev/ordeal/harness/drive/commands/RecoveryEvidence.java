@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects what a check sees beside the results of its tests, and adds that to its verdict. */
 final class RecoveryEvidence {
@@ -140,6 +141,15 @@ final class RecoveryEvidence {
 
   void discarded(DiscardedFiles files) {
     discarded.add(files);
+  }
+
+  /** Adds what a new container lacks to the lines of a suspicion. */
+  List<String> withDiscardedFiles(List<String> lines) {
+    return Stream.concat(
+            lines.stream(),
+            DiscardedFiles.lines(trial.target(), discarded).stream()
+                .map(line -> line.label() + ": " + line.text()))
+        .toList();
   }
 
   void observed(Rule judge, Observation run, Rule.Next next) {

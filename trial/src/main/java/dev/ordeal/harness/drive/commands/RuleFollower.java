@@ -92,7 +92,7 @@ final class RuleFollower {
     if (!isSuspected && !listener.equals(RecoveryListener.NONE)) {
       Optional<List<String>> suspicion = recovery.suspicion(evidence::logs);
       isSuspected = suspicion.isPresent();
-      suspicion.ifPresent(listener::suspected);
+      suspicion.map(evidence::withDiscardedFiles).ifPresent(listener::suspected);
     }
     recovery.stuckService().ifPresent(listener::foundStuck);
   }

@@ -43,6 +43,7 @@ public final class CallTrials {
   private final Map<BreakCall, Attempt> attempts = new LinkedHashMap<>();
   private final Map<String, CallSuspect> suspects = new LinkedHashMap<>();
   private final Map<Call.Pair, Integer> crashes = new HashMap<>();
+  private final Map<Call.Pair, String> stuck = new HashMap<>();
   private final List<String> notes = new ArrayList<>();
   private List<CallMap.Entry> entries = List.of();
   private boolean needsLearning;
@@ -143,6 +144,15 @@ public final class CallTrials {
       case LOST -> limit.plus(baseline.watchLength());
       default -> baseline.watchLength();
     };
+  }
+
+  /** Hears that a restart of this service has repaired the stack after a broken call. */
+  void foundStuck(Job.OfCall job, String service) {
+    stuck.putIfAbsent(job.step().call().pair(), service);
+  }
+
+  Optional<String> knownStuck(Job.OfCall job) {
+    return Optional.ofNullable(stuck.get(job.step().call().pair()));
   }
 
   boolean hasBrokenAny() {

@@ -115,6 +115,13 @@ final class CellTrials {
 
   /** Returns the trial that it will need if the one that is suspected now goes on failing. */
   Optional<Kind> likelyNeed() {
+    if (report(Kind.RESTARTS)
+        .filter(each -> each.result().outcome() == Outcome.UNCLEAR)
+        .isPresent()) {
+      return Optional.of(Kind.UNDISTURBED)
+          .filter(
+              kind -> !cell.isFirstStart() && !reports.containsKey(Kind.ALONE) && !hasBegun(kind));
+    }
     Kind waiting = hasBegun(Kind.ALONE) ? Kind.ALONE : Kind.SHARED;
     return Optional.of(waiting == Kind.SHARED ? Kind.ALONE : Kind.RESTARTS)
         .filter(

@@ -30,6 +30,10 @@ final class Copy {
     return job.filter(Job.OfCell.class::isInstance).map(Job.OfCell.class::cast);
   }
 
+  Optional<Job.OfCall> brokenCall() {
+    return job.filter(Job.OfCall.class::isInstance).map(Job.OfCall.class::cast);
+  }
+
   boolean isFresh() {
     return done.isEmpty();
   }

@@ -431,6 +431,19 @@ public final class TablePlanner {
     }
   }
 
+  /** Hears that a restart of this service alone has repaired a copy. */
+  void foundStuck(Copy copy, String service) {
+    copy.trial().ifPresent(job -> cells.foundStuck(job, service));
+    copy.brokenCall().ifPresent(job -> calls.foundStuck(job, service));
+  }
+
+  /** Returns the service that another copy has found stuck after a fault like that of this one. */
+  Optional<String> knownStuck(Copy copy) {
+    return copy.trial()
+        .flatMap(cells::knownStuck)
+        .or(() -> copy.brokenCall().flatMap(calls::knownStuck));
+  }
+
   /** Returns what a job tries, unless it is a control. */
   Optional<String> nameOf(Job job) {
     if (job instanceof Job.OfCell trial) {

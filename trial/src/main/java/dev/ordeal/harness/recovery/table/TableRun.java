@@ -503,13 +503,13 @@ public final class TableRun {
 
     @Override
     public void foundStuck(String service) {
-      change(() -> copy.trial().ifPresent(job -> planner.cells().foundStuck(job, service)));
+      change(() -> planner.foundStuck(copy, service));
     }
 
     @Override
     public Optional<String> knownStuck() {
       synchronized (TableRun.this) {
-        return copy.trial().flatMap(planner.cells()::knownStuck);
+        return planner.knownStuck(copy);
       }
     }
 

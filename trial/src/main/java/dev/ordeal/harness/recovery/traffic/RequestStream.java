@@ -67,8 +67,11 @@ final class RequestStream {
   private synchronized void tick() {
     if (!isStopped) {
       send(next(), () -> {});
+      // A full rate would pile up work for a service that hangs, and delay its recovery.
       double rate =
-          clock.getAsLong() < fullUntilNanos ? load.perSecond() : Math.min(1, load.perSecond());
+          clock.getAsLong() < fullUntilNanos && !isHanging()
+              ? load.perSecond()
+              : Math.min(1, load.perSecond());
       timer.schedule(this::tick, (long) (SECOND / rate), TimeUnit.NANOSECONDS);
     }
   }
