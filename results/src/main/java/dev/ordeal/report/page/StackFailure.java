@@ -1,12 +1,12 @@
 package dev.ordeal.report.page;
 
-import dev.ordeal.report.search.UserImpact;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.report.RunConfiguration;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.UserImpact;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

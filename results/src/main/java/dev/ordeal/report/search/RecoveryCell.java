@@ -89,7 +89,8 @@ public record RecoveryCell(
         told.items,
         told.detail,
         told.diagnoses,
-        told.caveats, told.impacts);
+        told.caveats,
+        told.impacts);
   }
 
   public String line() {

@@ -122,7 +122,8 @@ public record RecoveryTable(List<RecoveryCell> cells) {
   public List<String> remarks() {
     List<String> lines = new ArrayList<>();
     if (cells.stream().anyMatch(each -> !each.impacts().isEmpty())) {
-      lines.add("Times say for how long requests failed or hung. An outage or pause lasts 60 s plus one test run.");
+      lines.add(
+          "Times say for how long requests failed or hung. An outage or pause lasts 60 s plus one test run.");
     }
     cells.stream()
         .filter(
