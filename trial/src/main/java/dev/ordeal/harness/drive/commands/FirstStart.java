@@ -44,6 +44,11 @@ final class FirstStart {
   private boolean isSuspected;
   private Optional<Observation> lastRun = Optional.empty();
 
+  /**
+   * Begins to follow a start.
+   *
+   * @param limit how long the services and jobs may take to start, beyond twice their usual time
+   */
   FirstStart(
       Scheduler scheduler,
       WalkStep.InterruptStart step,
@@ -86,7 +91,7 @@ final class FirstStart {
       return;
     }
     if (state instanceof InterruptedStart.Waiting waiting) {
-      if (now - start.killedAtNanos().orElse(beganNanos) > limit.toNanos()) {
+      if (now - start.killedAtNanos().orElse(beganNanos) > limit.toNanos() + 2 * quietNanos) {
         failed.accept(failure(waiting.words()));
         return;
       }

@@ -177,7 +177,8 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
             trial.scheduler(),
             step,
             ((Containers) trial.deployment()).interruptStart(step.service(), step.call()),
-            settings.get(CommandWorkload.SETUP_LIMIT),
+            Collections.max(
+                List.of(settings.get(CommandWorkload.SETUP_LIMIT), trial.target().startLimit())),
             listener,
             evidence);
     firstStart = Optional.of(first);

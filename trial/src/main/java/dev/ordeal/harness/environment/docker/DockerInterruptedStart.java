@@ -35,7 +35,7 @@ final class DockerInterruptedStart implements InterruptedStart, CallTaps.Listene
   private final AtomicInteger calls = new AtomicInteger();
   private volatile Optional<CallTaps.Handle> heldCall = Optional.empty();
   private Optional<Long> killedAtNanos = Optional.empty();
-  private boolean isArmed = true;
+  private volatile boolean isArmed = true;
   private State state = new Waiting("no service has started");
 
   DockerInterruptedStart(
@@ -64,11 +64,20 @@ final class DockerInterruptedStart implements InterruptedStart, CallTaps.Listene
     return containers.stream().filter(each -> each.service().equals(service));
   }
 
-  /** The call takes effect, and its caller waits for the reply until it is killed. */
+  /**
+   * The call takes effect, and its caller waits for the reply. No later call arrives, however long
+   * the kill takes.
+   */
   @Override
   public CallTaps.Decision heard(CallTaps.Handle call, Optional<String> caller, byte[] beginning) {
-    if (!caller.equals(Optional.of(aim.service())) || calls.incrementAndGet() != aim.call()) {
+    if (!caller.equals(Optional.of(aim.service()))) {
       return CallTaps.Decision.PASS;
+    }
+    int number = calls.incrementAndGet();
+    if (number != aim.call()) {
+      return number < aim.call() || !isArmed
+          ? CallTaps.Decision.PASS
+          : new CallTaps.Decision(CallTaps.Action.RESET, CallTaps.Decision.PASS.observer());
     }
     heldCall = Optional.of(call);
     return new CallTaps.Decision(CallTaps.Action.HOLD_REPLY, CallTaps.Decision.PASS.observer());
@@ -98,6 +107,7 @@ final class DockerInterruptedStart implements InterruptedStart, CallTaps.Listene
           .ifPresentOrElse(obstacles::add, () -> due.add(service.name()));
     }
     if (!due.isEmpty()) {
+      state = new Waiting(String.join(", ", due) + " had just been started");
       if (due.contains(aim.service())) {
         attach();
       }
