@@ -30,6 +30,7 @@ class DockerCopiesTests {
   @TempDir private Path folder;
   private int port;
   private String recoveryLimit = "1s";
+  private String traffic = "requests";
 
   /** Asks the web service through its published port. */
   private String visit;
@@ -54,6 +55,7 @@ class DockerCopiesTests {
                 "explore",
                 "--compose=" + files + "," + more,
                 "--store=" + folder,
+                "--set=traffic=" + traffic,
                 "--set=recovery-limit=" + recoveryLimit),
             Stream.of(options),
             Stream.of("--", "bash", "-c", tests))
@@ -97,6 +99,7 @@ class DockerCopiesTests {
   @Test
   void the_tests_run_one_at_a_time_and_their_compose_and_ports_reach_the_same_copy()
       throws IOException {
+    traffic = "off"; // A fault between the two halves of a run would give them different names.
     String tests =
         """
         mkdir %1$s/lock || { touch %1$s/wrong; exit 1; }
@@ -161,6 +164,7 @@ class DockerCopiesTests {
 
   @Test
   void a_cut_and_a_slow_service_reach_the_tests_on_the_host() throws IOException {
+    traffic = "off"; // Only the run in the middle of each fault is counted.
     // The server answers by itself, so only its way to the host can fail the tests.
     String server =
         """

@@ -55,7 +55,7 @@ final class FaultMoments {
   /** Hears a step before it is taken. */
   void taking(WalkStep step) {
     present = step;
-    hinderHost(step);
+    releaseHost(step);
     boolean beginsOrEnds =
         step instanceof WalkStep.Back
             || step instanceof WalkStep.Fast
@@ -77,7 +77,12 @@ final class FaultMoments {
       out.nodes().forEach(node -> containers.hinderHost(node, true, 0));
     } else if (step instanceof WalkStep.Slow slow && slow.part() == WalkStep.Part.LINKS) {
       slow.nodes().forEach(node -> containers.hinderHost(node, false, slow.nanos()));
-    } else if (step instanceof WalkStep.Back || step instanceof WalkStep.Fast) {
+    }
+  }
+
+  private void releaseHost(WalkStep step) {
+    Containers containers = (Containers) trial.deployment();
+    if (step instanceof WalkStep.Back || step instanceof WalkStep.Fast) {
       (step instanceof WalkStep.Back ? step.nodes() : trial.deployment().cluster().nodes())
           .forEach(node -> containers.hinderHost(node, false, 0));
     }
@@ -97,6 +102,7 @@ final class FaultMoments {
     Runnable noted =
         () -> {
           evidence.timeline().add(now(), step);
+          hinderHost(step);
           inject.run();
         };
     prepare(
