@@ -14,6 +14,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.docker.StackCopies;
 import dev.ordeal.harness.environment.docker.WatchedContainers;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.environment.local.WatchedProcesses;
@@ -70,7 +71,15 @@ public final class Confirming {
       Scenario scenario, ReplayPlan replayPlan, Environment environment, Faults faults) {
     this.scenario = scenario;
     this.replayPlan = replayPlan;
-    this.environment = ComposeTarget.environmentFor(scenario.plan().target(), environment);
+    boolean startsInTrial = environment instanceof DockerEnvironment && scenario.interruptsStart();
+    this.environment =
+        ComposeTarget.environmentFor(
+            scenario.plan().target(),
+            startsInTrial
+                ? new StackCopies(/* isAlone= */ true)
+                    .environment(/* onlyCreates= */ true)
+                    .with(environment.settings())
+                : environment);
     this.faults = faults;
   }
 

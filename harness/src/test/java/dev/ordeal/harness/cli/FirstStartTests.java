@@ -53,6 +53,7 @@ class FirstStartTests {
     Path scenario = stack.scenarioIn("new");
     if (place.equals("sim")) {
       stack.useTests();
+      assertEnds(stack.run("replay", scenario.toString(), "--on=docker"), 1, "confirmed");
     }
     assertEnds(stack.run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
   }

@@ -13,6 +13,7 @@ import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.StepReader;
+import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.Event;
@@ -398,5 +399,10 @@ public record Scenario(
   @SuppressWarnings("InlineMeSuggester")
   public List<TimedSchedule.Entry> strikes() {
     return injections();
+  }
+
+  /** Returns whether its first step starts the stack. */
+  public boolean interruptsStart() {
+    return new Walk.Listed(steps(), true).interruptsStart();
   }
 }

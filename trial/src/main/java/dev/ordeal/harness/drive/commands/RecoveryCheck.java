@@ -145,9 +145,10 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   }
 
   private void beginTraffic(Runnable then) {
+    long beganNanos = now();
     source.begin(
         beside -> {
-          beside.ifPresent(runs::noteLength);
+          beside.ifPresent(run -> runs.ranBesideTraffic(run, now() - beganNanos));
           beside
               .flatMap(Observation::testError)
               .ifPresentOrElse(

@@ -34,7 +34,9 @@ final class TestRuns {
   private Optional<Baseline> baseline = Optional.empty();
   private long lastRunNanos;
 
-  /** How long the runs before the first fault have waited for their turns. */
+  /**
+   * The time before the first fault that went to waiting for turns, and to checking the traffic.
+   */
   private long waitedAtStartNanos;
 
   TestRuns(
@@ -131,7 +133,13 @@ final class TestRuns {
                         }));
   }
 
-  void noteLength(Observation run) {
+  /** Hears the last run before the first fault, and how long the check of the traffic has taken. */
+  void ranBesideTraffic(Observation run, long checkNanos) {
+    lastRunNanos = run.endedNanos() - run.beganNanos();
+    waitedAtStartNanos += checkNanos;
+  }
+
+  private void noteLength(Observation run) {
     lastRunNanos = run.endedNanos() - run.beganNanos();
     waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
   }

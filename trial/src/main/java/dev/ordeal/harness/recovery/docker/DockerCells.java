@@ -43,10 +43,10 @@ public final class DockerCells {
           ServiceFault.FIRST_START,
           ServiceFault.OUTAGE,
           ServiceFault.PAUSE,
+          ServiceFault.KILL,
           ServiceFault.RESTART,
-          ServiceFault.NEW_ADDRESS,
           ServiceFault.REPLACE,
-          ServiceFault.KILL);
+          ServiceFault.NEW_ADDRESS);
 
   private DockerCells() {}
 

@@ -260,7 +260,7 @@ public final class DockerTrial extends ForwardingListener implements Walk, Trial
 
   @Override
   public boolean interruptsStart() {
-    return scenario.script().walk().filter(Walk::interruptsStart).isPresent();
+    return scenario.interruptsStart();
   }
 
   @Override
