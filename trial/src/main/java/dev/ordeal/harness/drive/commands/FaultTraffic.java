@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Has repeated requests meet each fault, and gives the evidence what they saw. */
+/** Sends repeated requests during each fault, and adds their outcomes to the evidence. */
 final class FaultTraffic {
   private static final long SECOND = 1_000_000_000L;
   private static final long POLL_NANOS = 5_000_000L;
@@ -17,7 +17,7 @@ final class FaultTraffic {
   /** A surge needs this long to reach the stack's pools. */
   private static final long SURGE_LEAD_NANOS = 50_000_000L;
 
-  /** Then the traffic is lowered, so that it cannot keep a stack from recovering. */
+  /** This long after a fault, the traffic is lowered so that it cannot delay the recovery. */
   private static final long FULL_AFTER_FAULT_NANOS = 10 * SECOND;
 
   private static final long LONGEST_DELAY_NANOS = 60 * SECOND;
@@ -60,7 +60,7 @@ final class FaultTraffic {
     }
   }
 
-  /** Brings the traffic to its full rate, and counts what it gets. */
+  /** Raises the traffic to its full rate, and begins to count failed requests. */
   void measure() {
     isMeasuring = isSending();
     fullUntil(Long.MAX_VALUE);

@@ -29,7 +29,7 @@ final class SimulatedInterruptedStart implements InterruptedStart {
             .toList();
   }
 
-  /** Hears an event, and returns whether the kill must land before any thread goes on. */
+  /** Counts a call. Returns true if it is the chosen one, so that the simulation pauses. */
   boolean hear(ProgramEvent event) {
     boolean isCall =
         isArmed

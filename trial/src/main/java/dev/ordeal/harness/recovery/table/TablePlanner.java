@@ -437,7 +437,7 @@ public final class TablePlanner {
     copy.brokenCall().ifPresent(job -> calls.foundStuck(job, service));
   }
 
-  /** Returns the service that another copy has found stuck after a fault like that of this one. */
+  /** Returns the service that another copy has found stuck after a similar fault. */
   Optional<String> knownStuck(Copy copy) {
     return copy.trial()
         .flatMap(cells::knownStuck)

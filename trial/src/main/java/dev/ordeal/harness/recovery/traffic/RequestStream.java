@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Sends requests at a steady rate, whether earlier ones were answered or not, and keeps what they
- * got. Thread-safe.
+ * Sends requests at a steady rate without waiting for earlier answers, and records the outcome of
+ * each. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // No reply is exceptional.
 final class RequestStream {
