@@ -4,12 +4,13 @@
 #   retries   confirms it, and writes it three seconds later
 #   waits     answers 502, and has no time-out
 #   limits    answers 502, and refuses a note that is written too often, and all after it
+#   wary      does the same, but only for notes that are new after one has gone missing
 # These answer 502 as well, and differ in how they start or stop:
 #   slow      takes 200 ms, and exits at its stop signal      drains   takes as long, and finishes first
 #   locks     migrates under a lock that a kill leaves behind  unlocks  migrates in spite of that lock
 use IO::Socket::INET;
 my ($variant) = @ARGV;
-my ($connections, $is_locked, %later, %writes) = (5);
+my ($connections, $is_locked, $has_missed, %later, %writes, %old) = (5);
 $SIG{PIPE} = 'IGNORE';
 $SIG{ALRM} = sub { die "timed out\n" };
 
@@ -29,10 +30,12 @@ sub store {
 
 sub answer {
   my ($method, $key, $value) = @_;
-  $is_locked ||= $variant eq 'limits' && ++$writes{$key} > 20;
+  $old{$key} = 1 unless $has_missed;
+  $is_locked ||= ($variant eq 'limits' || $variant eq 'wary' && !$old{$key}) && ++$writes{$key} > 20;
   return 503 if $connections == 0 || $is_locked;
   store('PUT', $_, (delete $later{$_})->[1]) for grep { $later{$_}[0] <= time } keys %later;
   my @answer = store($method, $key, $value);
+  $has_missed ||= @answer && $answer[0] == 404;
   return @answer if @answer;
   die "fatal: the store is gone\n" if $variant eq 'crashes';
   $connections-- if $variant eq 'leaks';

@@ -76,13 +76,7 @@ class DockerCallsTests {
     assertThat(stack.page().resolve("junit.xml"))
         .content(ISO_8859_1)
         .contains("never arrives\"", "<failure");
-    try (Stream<Path> files = Files.walk(folder.resolve("runs"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        assertThat(Files.readString(file, ISO_8859_1))
-            .as("%s", file)
-            .doesNotContain("query-value", "header-value", "body-value");
-      }
-    }
+    stack.assertStoresNoRequest();
     Path scenario = stack.scenarioIn("new");
     assertEnds(stack.run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
     Path known = Files.createDirectory(folder.resolve("known"));

@@ -76,13 +76,7 @@ class DockerTrafficTests {
     assertThat(impact.marks())
         .extracting(UserImpact.Mark::words)
         .containsExactly("store is paused", "store is brought back");
-    try (Stream<Path> files = Files.walk(folder.resolve("runs"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        assertThat(Files.readString(file, ISO_8859_1))
-            .as("%s", file)
-            .doesNotContain("query-value", "header-value", "body-value");
-      }
-    }
+    stack.assertStoresNoRequest();
   }
 
   @Test
@@ -131,6 +125,15 @@ class DockerTrafficTests {
         "the tests could not judge beside their repeated requests",
         "not every service has had the main faults");
     assertThat(stack.cell("store", "kill").state()).isEqualTo(RecoveryCell.State.RECOVERED);
+  }
+
+  @Test
+  void writes_that_the_stack_stops_to_tolerate_after_a_fault_are_not_blamed() throws IOException {
+    others = "store: {command: [perl, /store.pl, correct, /srv, '8080']}";
+
+    assertThat(search(command("wary"), "store", "action:restart", 2).out())
+        .contains("The tests failed beside their repeated requests", "earlier data is gone")
+        .doesNotContain("FAILED");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.docker.TestEngine;
@@ -90,6 +91,16 @@ final class PlantedFront {
   Path scenarioIn(String subfolder) throws IOException {
     try (Stream<Path> files = Files.list(page().resolve(subfolder))) {
       return files.findFirst().orElseThrow().toRealPath();
+    }
+  }
+
+  void assertStoresNoRequest() throws IOException {
+    try (Stream<Path> files = Files.walk(folder.resolve("runs"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertThat(Files.readString(file, ISO_8859_1))
+            .as("%s", file)
+            .doesNotContain("query-value", "header-value", "body-value");
+      }
     }
   }
 

@@ -121,7 +121,8 @@ final class CallBreaker {
   }
 
   private void hold(RecordedRun run, Hit hit, Runnable then) {
-    recorder.await(
+    Polling.await(
+        scheduler,
         () -> hasGoneOn(run, hit),
         hit.nanos() + HOLD_NANOS,
         () -> {

@@ -59,13 +59,9 @@ final class FaultMoments {
     boolean beginsOrEnds =
         step instanceof WalkStep.Back
             || step instanceof WalkStep.Fast
-            || step instanceof WalkStep.FailDns
             || step instanceof WalkStep.BreakCall;
     if (beginsOrEnds && !isRepairing) {
       evidence.timeline().add(now(), step);
-    }
-    if (step instanceof WalkStep.FailDns) {
-      traffic.measure();
     }
     isRepairing &= !(step instanceof WalkStep.Back);
   }

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 /** Sends repeated requests during each fault, and adds their outcomes to the evidence. */
 final class FaultTraffic {
   private static final long SECOND = 1_000_000_000L;
-  private static final long POLL_NANOS = 5_000_000L;
 
   /** A surge needs this long to reach the stack's pools. */
   private static final long SURGE_LEAD_NANOS = 50_000_000L;
@@ -61,7 +60,7 @@ final class FaultTraffic {
   }
 
   /** Raises the traffic to its full rate, and begins to count failed requests. */
-  void measure() {
+  private void measure() {
     isMeasuring = isSending();
     fullUntil(Long.MAX_VALUE);
   }
@@ -102,14 +101,16 @@ final class FaultTraffic {
     hasStoppedAny = true;
     BooleanSupplier isCalm =
         () -> scheduler.now() >= earliest && traffic.isCalmSince(scheduler.now() - CALM_NANOS);
-    await(
+    Polling.await(
+        scheduler,
         isCalm,
-        LONGEST_WAIT_FOR_CALM_NANOS,
+        scheduler.now() + LONGEST_WAIT_FOR_CALM_NANOS,
         () -> {
           boolean counts = isCalm.getAsBoolean();
-          await(
+          Polling.await(
+              scheduler,
               traffic.sendTo(service),
-              SECOND,
+              scheduler.now() + SECOND,
               () -> {
                 GracefulStops stops = evidence.stops();
                 if (counts) {
@@ -126,20 +127,11 @@ final class FaultTraffic {
    * given time. It would hang too, and keep the other copies from running theirs.
    */
   void awaitAnswers(long untilNanos, Runnable then) {
-    await(
+    Polling.await(
+        scheduler,
         () -> source.sending().filter(Traffic::isHanging).isEmpty(),
-        Math.min(LONGEST_DELAY_NANOS, untilNanos - scheduler.now()),
+        Math.min(scheduler.now() + LONGEST_DELAY_NANOS, untilNanos),
         then);
-  }
-
-  private void await(BooleanSupplier condition, long nanos, Runnable then) {
-    long untilNanos = scheduler.now() + nanos;
-    if (condition.getAsBoolean() || nanos <= 0) {
-      then.run();
-    } else {
-      scheduler.schedule(
-          scheduler.now() + POLL_NANOS, () -> await(condition, untilNanos - scheduler.now(), then));
-    }
   }
 
   void faultsEnded(long nanos) {
@@ -155,13 +147,8 @@ final class FaultTraffic {
       RecoveryResult result, long endedNanos, Duration limit, Consumer<RecoveryResult> then) {
     boolean isPass = result.outcome().isPass();
     hasStoppedAny = false;
-    if (source.isRateLimited()) {
-      source.stop();
-      isMeasuring = false;
-      then.accept(
-          RecoveryResult.of(
-              RecoveryResult.Outcome.UNUSABLE_TESTS,
-              "The repeated requests have met a rate limit, which may also stop the tests: --set traffic=tests leaves them out."));
+    if (source.harm().isPresent()) {
+      giveUp(then);
       return;
     }
     Optional<Long> recoveredNanos =
@@ -184,9 +171,20 @@ final class FaultTraffic {
     source.findLostReads(
         limit,
         lost -> {
+          if (source.harm().isPresent()) {
+            giveUp(then);
+            return;
+          }
           isStale &= source.sending().equals(before);
           evidence.lostReads(lost);
           then.accept(result);
         });
+  }
+
+  private void giveUp(Consumer<RecoveryResult> then) {
+    String why = source.harm().orElseThrow();
+    source.stop();
+    isMeasuring = false;
+    then.accept(RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, why));
   }
 }

@@ -151,10 +151,8 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
           beside.ifPresent(run -> runs.ranBesideTraffic(run, now() - beganNanos));
           beside
               .flatMap(Observation::testError)
-              .ifPresentOrElse(
-                  error ->
-                      endUnfit("The tests failed beside their repeated requests: " + error + "."),
-                  then);
+              .map(TrafficSource::failedBeside)
+              .ifPresentOrElse(this::endUnfit, then);
         });
   }
 

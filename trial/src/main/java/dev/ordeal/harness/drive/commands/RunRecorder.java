@@ -10,13 +10,11 @@ import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.recovery.calls.UsualAnswers;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Runs the tests, or sends one of their requests again, while the taps of the stack follow. */
 final class RunRecorder {
-  private static final long POLL_NANOS = 10_000_000L;
   private static final long LONGEST_ANSWER_NANOS = 10_000_000_000L;
 
   /** A run with what the taps have seen of it. */
@@ -102,7 +100,8 @@ final class RunRecorder {
     taps.hearCalls(true);
     present = Optional.of(run);
     // Each call that is heard waits for this process, which slows a long run down.
-    await(
+    Polling.await(
+        scheduler,
         () -> !present.equals(Optional.of(run)) || run.isFull(),
         Long.MAX_VALUE,
         () -> present.filter(run::equals).ifPresent(full -> taps.hearCalls(false)));
@@ -129,25 +128,13 @@ final class RunRecorder {
     RecordedRun run = new RecordedRun(names, fault, scheduler::now);
     hearCalls(run);
     Exchange again = run.resend(request, taps);
-    await(
+    Polling.await(
+        scheduler,
         () -> isDone.test(again),
         scheduler.now() + LONGEST_ANSWER_NANOS,
         () -> {
           end(run);
           then.accept(new Resent(again, run.hit().isPresent()));
-        });
-  }
-
-  /** Calls back once a condition holds, or at a time of the scheduler. */
-  void await(BooleanSupplier condition, long untilNanos, Runnable then) {
-    scheduler.schedule(
-        scheduler.now() + POLL_NANOS,
-        () -> {
-          if (condition.getAsBoolean() || scheduler.now() >= untilNanos) {
-            then.run();
-          } else {
-            await(condition, untilNanos, then);
-          }
         });
   }
 }

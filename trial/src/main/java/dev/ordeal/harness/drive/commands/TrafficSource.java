@@ -49,6 +49,9 @@ final class TrafficSource {
   private long recordedNanos;
   private int runsAtRecording;
 
+  /** The error of the last run of a new recording, or of the run beside its traffic. */
+  private Optional<String> errorAtRenewal = Optional.empty();
+
   TrafficSource(RunningTrial trial, TrafficMode mode, TestRuns runs, RecoveryListener listener) {
     this.trial = trial;
     this.mode = mode;
@@ -73,8 +76,18 @@ final class TrafficSource {
     return traffic.filter(Traffic::isSending);
   }
 
-  boolean isRateLimited() {
-    return traffic.filter(Traffic::isRateLimited).isPresent();
+  /** Says why the tests can no longer judge this copy, if its traffic may be the cause. */
+  Optional<String> harm() {
+    return traffic
+        .filter(Traffic::isRateLimited)
+        .map(
+            any ->
+                "The repeated requests have met a rate limit, which may also stop the tests: --set traffic=tests leaves them out.")
+        .or(() -> errorAtRenewal.map(TrafficSource::failedBeside));
+  }
+
+  static String failedBeside(String error) {
+    return "The tests failed beside their repeated requests: " + error + ".";
   }
 
   /**
@@ -149,7 +162,15 @@ final class TrafficSource {
   void renew(Runnable then) {
     stop();
     recorder = Optional.of(new TrafficRecorder(runs.recorder()));
-    record(recorder.get(), MOST_RUNS, () -> begin(run -> then.run()));
+    record(
+        recorder.get(),
+        MOST_RUNS,
+        () ->
+            begin(
+                beside -> {
+                  beside.ifPresent(run -> errorAtRenewal = run.testError());
+                  then.run();
+                }));
   }
 
   private void record(TrafficRecorder recording, int count, Runnable then) {
@@ -163,6 +184,7 @@ final class TrafficSource {
         recording::runBegins,
         run -> {
           recording.ran(run);
+          errorAtRenewal = run.testError();
           record(recording, count - 1, then);
         });
   }

@@ -284,7 +284,8 @@ public final class Walker implements Walk.Position {
           },
           then);
     } else if (step instanceof WalkStep.FailDns) {
-      each(step.nodes(), faults::failDns, then);
+      Runnable inject = () -> each(step.nodes(), faults::failDns, then);
+      commands.ifPresentOrElse(tests -> tests.injecting(inject), inject);
     } else if (step instanceof WalkStep.Write) {
       ask(step.nodes(), clients.change(), "write", served -> then.run());
     } else if (step instanceof WalkStep.Load load) {
