@@ -68,7 +68,7 @@ runs:
         export LC_ALL=C
         if [ "$1" = explore ]; then
           # The commands that a search prints end with those of the host, which may hold a password.
-          ordeal_output=$(sed -E 's/( --on docker( --share [^ ]+)?) --(set)? .*/\1 -- COMMAND/' "$ORDEAL_ACTION_RESULTS/output.txt")
+          ordeal_output=$(sed -E 's/( (--on docker|--context ('\''[^'\'']*'\''|[^ ]+))( --share [^ ]+)?) --(set)? .*/\1 -- COMMAND/' "$ORDEAL_ACTION_RESULTS/output.txt")
           printf '%s\n' "$ordeal_output" >"$ORDEAL_ACTION_RESULTS/output.txt"
         fi
         # A night writes its own summary.

@@ -34,6 +34,10 @@ jobs:
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Pull the image that tests start
         run: docker pull debian:bookworm-slim
+      - name: Install micromamba for Kubernetes from conda-forge
+        run: |
+          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
+          echo "$RUNNER_TEMP/micromamba/bin" >> "$GITHUB_PATH"
       - name: Build and test
         run: sudo --preserve-env env "PATH=$PATH" .ci/run && sudo chown -R "$USER" .
       - name: A short trial of what was built

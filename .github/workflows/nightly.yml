@@ -71,7 +71,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        area: [checkers, store, processes, docker, java, linux, images, recovery, search, junit, systems, commands,
+        area: [checkers, store, processes, docker, java, linux, images, recovery, kubernetes, search, junit, systems, commands,
           docs, packaging, findings, machines, knossos, faults/local, faults/docker, faults/killed-harness,
           soak/rounds, soak/repeated, soak/programs, soak/fuzz]
     permissions:
@@ -90,7 +90,7 @@ jobs:
       - name: Install what only one area needs
         if: matrix.area == 'packaging' || matrix.area == 'knossos'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends mariadb-server galera-4 rsync rabbitmq-server leiningen
-      - name: Install micromamba for the samples from conda-forge
+      - name: Install micromamba for Kubernetes and the samples from conda-forge
         run: |
           "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >> "$GITHUB_PATH"

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.environment.kubernetes.KubernetesTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.search.SpaceOptions;
@@ -8,6 +9,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -88,6 +90,17 @@ final class ExplorationOptions {
     return chosen(null, ExplorationSpace.DEFAULT).onDocker(registry, host, settings.all());
   }
 
+  ExplorationSpace onKubernetes(
+      Registry registry, HostAccess host, String manifests, List<String> ports) {
+    return KubernetesTarget.space(
+        manifests,
+        ports,
+        chosen(null, ExplorationSpace.DEFAULT, /* isStack= */ true),
+        registry,
+        host,
+        settings.all());
+  }
+
   Registry registry() {
     return classPath.registry();
   }
@@ -98,8 +111,12 @@ final class ExplorationOptions {
   }
 
   private SpaceOptions chosen(String bug, String usualNemesis) {
+    return chosen(bug, usualNemesis, compose != null);
+  }
+
+  private SpaceOptions chosen(String bug, String usualNemesis, boolean isStack) {
     return new SpaceOptions(
-        Objects.requireNonNullElse(target, compose == null ? "paxos" : TestCommandsTarget.NAME),
+        Objects.requireNonNullElse(target, isStack ? TestCommandsTarget.NAME : "paxos"),
         Optional.ofNullable(node),
         Optional.ofNullable(workload)
             .map(name -> node == null ? name : TrialArguments.workload(name)),

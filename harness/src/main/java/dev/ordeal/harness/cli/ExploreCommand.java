@@ -61,6 +61,7 @@ import picocli.CommandLine.Option;
       "",
       "Examples:",
       "  ordeal explore --compose compose.yml -- npx playwright test login.spec.ts",
+      "  ordeal explore --kubernetes deploy/ --context kind-dev --port 8080:web:80 -- npm test",
       "  ordeal explore --target zookeeper --set version=3.9.3",
       "  ordeal explore --target ratis --nemesis kill,partition --time-limit 1h",
       "  ordeal explore --plant M09"
@@ -68,6 +69,20 @@ import picocli.CommandLine.Option;
 final class ExploreCommand implements Callable<Integer> {
 
   @Mixin private ExplorationOptions options;
+
+  @Option(
+      names = "--kubernetes",
+      paramLabel = "DIR",
+      description =
+          "Manifests, a kustomization or a Helm chart, whose copies run in the cluster of --context.")
+  private String manifests;
+
+  @Option(
+      names = "--port",
+      paramLabel = "LOCAL:SERVICE:PORT",
+      split = ",",
+      description = "On Kubernetes: a port of this machine that leads the tests to a Service.")
+  private List<String> ports = new ArrayList<>();
 
   @Option(
       names = "--plant",
@@ -131,7 +146,7 @@ final class ExploreCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Number of concurrent trials (default: one per core, or fewer in a worker's container),"
-              + " or of copies of a stack on Docker (default: as many as fit, up to 8).")
+              + " or of copies of a stack on Docker (default: as many as fit, up to 8) or Kubernetes (default: 4).")
   private Integer threads;
 
   @Option(
@@ -159,8 +174,12 @@ final class ExploreCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     try {
+      if (manifests == null && !ports.isEmpty()) {
+        throw new IllegalArgumentException(
+            "--port needs --kubernetes; a Compose file has its own ports");
+      }
       if (strict) {
-        if (options.compose().isEmpty()
+        if ((options.compose().isEmpty() && manifests == null)
             || spec.commandLine().getParseResult().hasMatchedOption("--target")) {
           throw new IllegalArgumentException(
               "--strict needs a stack with its own tests, since only that has warnings: give --compose, and no --target");
@@ -168,12 +187,12 @@ final class ExploreCommand implements Callable<Integer> {
         options.settings().all().put(CommandWorkload.STRICT.name(), "true");
       }
       for (String option : List.of("--plant", "--corpus", "--coverage", "--nodes", "--date")) {
-        if (docker().isPresent() && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        if (real().isPresent() && spec.commandLine().getParseResult().hasMatchedOption(option)) {
           throw new IllegalArgumentException(
-              option + " needs the simulator: leave it out on Docker");
+              option + " needs the simulator: leave it out on Docker and Kubernetes");
         }
       }
-      if (shard != null && seed == null && docker().isEmpty()) {
+      if (shard != null && seed == null && real().isEmpty()) {
         throw new IllegalArgumentException(
             "--shard needs --seed, the same on all machines: otherwise each begins anywhere");
       }
@@ -215,8 +234,9 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  private Optional<HostAccess> docker() {
-    return host.access(HostOptions.simOrDocker(on), tests, options.settings().all());
+  private Optional<HostAccess> real() {
+    return host.access(HostOptions.simOrDocker(on), tests, options.settings().all())
+        .or(() -> Optional.of(HostAccess.NONE).filter(any -> manifests != null));
   }
 
   private Explorer.Bounds bounds(PrintWriter out, boolean ofPrograms) {
@@ -229,12 +249,12 @@ final class ExploreCommand implements Callable<Integer> {
             stopAfter != null ? stopAfter : ofPrograms || known != null ? Integer.MAX_VALUE : 1,
             Objects.requireNonNullElse(
                 threads,
-                docker().isPresent()
+                real().isPresent()
                     ? SearchPlan.ANY_THREADS
                     : ofPrograms
                         ? WorkerHost.threads()
                         : Runtime.getRuntime().availableProcessors()));
-    if (!json && docker().isEmpty()) {
+    if (!json && real().isEmpty()) {
       LiveLine.on(out).clear();
       out.printf("from seed %d, %d at a time%n", first, bounds.threads());
       out.flush();
@@ -246,13 +266,17 @@ final class ExploreCommand implements Callable<Integer> {
       throws EnvironmentException, IOException, InterruptedException {
     Registry registry = options.registry();
     ExplorationSpace space =
-        docker()
-            .map(access -> options.onDocker(registry, access))
+        real()
+            .map(
+                access ->
+                    manifests == null
+                        ? options.onDocker(registry, access)
+                        : options.onKubernetes(registry, access, manifests, ports))
             .orElseGet(
                 () ->
                     options.space(
                         registry, plant, Objects.requireNonNullElse(timeLimit, Durations.LONGEST)));
-    if (docker().isEmpty()) {
+    if (real().isEmpty()) {
       new SimEnvironment().check(space.target());
     }
     Optional<Path> folder = Optional.ofNullable(known).map(SearchPlan::checkedFolder);
@@ -304,7 +328,7 @@ final class ExploreCommand implements Callable<Integer> {
   private int one(PrintWriter out, ExploreOutput output, TrialSimulator simulator)
       throws TrialException, EnvironmentException, IOException, InterruptedException {
     SearchPlan plan = plan(out);
-    if (!plan.isOnDocker()) {
+    if (!plan.isReal()) {
       output.limit(plan, coverage.isGiven());
     }
     ClusterSearch.Result result = ClusterSearch.run(plan, simulator, output, () -> false);

@@ -7,23 +7,30 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** What a stack on Docker may run and use on this machine. */
+/** What a real stack may run and use on this machine. */
 final class HostOptions {
   @Option(
       names = "--share",
       paramLabel = "NAMES",
       description =
-          "On Docker: volumes, networks, paths or sockets of yours that the stack may use as they are.")
+          "On Docker: volumes, networks, paths or sockets of yours that the stack may use as they are. On Kubernetes: namespaces and external Services.")
   private String share;
+
+  @Option(
+      names = "--context",
+      paramLabel = "NAME",
+      description =
+          "On Kubernetes: the context of kubectl to use. The current one is never assumed.")
+  private String context;
 
   @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
   private CommandLine.Model.CommandSpec spec;
 
   static final String TESTS =
-      "After --, the command that runs the stack's tests on this machine. It implies --on docker.";
+      "After --, the command that runs the stack's tests on this machine. Without --context, it implies --on docker.";
 
   /**
-   * Returns the access, if the user has asked for Docker.
+   * Returns the access, if the user has asked for Docker or a cluster.
    *
    * @param tests the command's last parameters, which count only after {@code --}
    */
@@ -33,8 +40,14 @@ final class HostOptions {
     if (!tests.isEmpty() && all.indexOf("--") != all.size() - tests.size() - 1) {
       throw new CommandLine.UnmatchedArgumentException(spec.commandLine(), tests);
     }
-    if (on.map("docker"::equals).orElse(!tests.isEmpty())) {
-      return Optional.of(new HostAccess(tests, settings, Optional.ofNullable(share)));
+    if (context != null && on.isPresent()) {
+      throw new IllegalArgumentException(
+          "--context chooses a cluster of Kubernetes: leave out --on");
+    }
+    if (on.map("docker"::equals).orElse(!tests.isEmpty() || context != null)) {
+      return Optional.of(
+          new HostAccess(
+              tests, settings, Optional.ofNullable(share), Optional.ofNullable(context)));
     }
     if (!tests.isEmpty() || share != null) {
       throw new IllegalArgumentException("--share and a command after -- need --on docker");

@@ -113,10 +113,10 @@ final class RecheckCommand implements Callable<Integer> {
       if (save && !settings.isEmpty()) {
         throw new IllegalArgumentException("--save counts for the file as it is: leave out --set");
       }
-      Optional<DockerReplay> real = onDocker();
+      Optional<StackReplay> real = onDocker();
       if (real.isPresent()) {
-        heartbeat.setStatus("still running the scenario on Docker");
-        return real.get().recheck(Objects.requireNonNullElse(runs, DockerReplay.RECHECKS));
+        heartbeat.setStatus("still running the scenario on " + real.get().place());
+        return real.get().recheck(Objects.requireNonNullElse(runs, StackReplay.RECHECKS));
       }
       ScenarioFile known = read();
       int atOnce =
@@ -146,20 +146,20 @@ final class RecheckCommand implements Callable<Integer> {
     }
   }
 
-  private Optional<DockerReplay> onDocker() {
+  private Optional<StackReplay> onDocker() {
     Optional<HostAccess> access = host.access(HostOptions.simOrDocker(on), tests, settings.all());
     if (access.isPresent() && save) {
       throw new IllegalArgumentException("--save counts simulated runs: leave it out on Docker");
     }
     try {
       Optional<String> text =
-          DockerReplay.text(path, Optional.empty())
-              .filter(steps -> access.isPresent() || ScenarioSource.isOfDocker(steps));
+          StackReplay.text(path, Optional.empty())
+              .filter(steps -> access.isPresent() || ScenarioSource.isReal(steps));
       return text.isEmpty()
           ? Optional.empty()
           : Optional.of(
-              new DockerReplay(
-                  DockerReplay.read(
+              new StackReplay(
+                  StackReplay.read(
                       text.get(), classPath.registry(), access, settings, store.path()),
                   spec.commandLine().getOut(),
                   spec.commandLine().getErr(),

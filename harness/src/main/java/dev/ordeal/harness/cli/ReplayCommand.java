@@ -173,14 +173,14 @@ final class ReplayCommand implements Callable<Integer> {
       Optional<HostAccess> access =
           host.access(Optional.ofNullable(on), tests, options.settings().all());
       boolean usesHost = access.filter(given -> !given.equals(HostAccess.NONE)).isPresent();
-      Optional<String> steps = DockerReplay.text(Path.of(what), options.compose());
-      if (usesHost || steps.filter(ScenarioSource::isOfDocker).isPresent()) {
+      Optional<String> steps = StackReplay.text(Path.of(what), options.compose());
+      if (usesHost || steps.filter(ScenarioSource::isReal).isPresent()) {
         if (steps.isEmpty() || versions != null || until != null) {
           throw new IllegalArgumentException(
               "a stack on Docker needs a scenario, and neither --versions nor --until");
         }
-        return new DockerReplay(
-                DockerReplay.read(steps.get(), registry, access, options.settings(), store.path()),
+        return new StackReplay(
+                StackReplay.read(steps.get(), registry, access, options.settings(), store.path()),
                 out,
                 spec.commandLine().getErr(),
                 json)

@@ -2,7 +2,7 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.Explorer;
@@ -43,7 +43,7 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
    * @param escaped writes words as the text has them
    */
   String withCommands(String text, UnaryOperator<String> escaped) {
-    return ComposeTarget.hostOf(ended.space().target())
+    return RealStack.hostOf(ended.space().target())
         .map(
             host ->
                 text.replace(escaped.apply(host.storedOptions()), escaped.apply(host.options())))

@@ -77,7 +77,7 @@ public final class Confirming {
             scenario.plan().target(),
             startsInTrial
                 ? new StackCopies(/* isAlone= */ true)
-                    .environment(/* onlyCreates= */ true)
+                    .environment(/* onlyCreates= */ true, scenario.plan().target().startLimit())
                     .with(environment.settings())
                 : environment);
     this.faults = faults;

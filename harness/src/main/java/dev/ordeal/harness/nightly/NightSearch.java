@@ -1,5 +1,6 @@
 package dev.ordeal.harness.nightly;
 
+import dev.ordeal.harness.environment.kubernetes.KubernetesTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
@@ -39,7 +40,10 @@ record NightSearch(
           "date",
           "on",
           "command",
-          "share");
+          "share",
+          "kubernetes",
+          "context",
+          "port");
   private static final List<String> KEYS =
       Stream.concat(
               WORDS.stream(),
@@ -87,8 +91,10 @@ record NightSearch(
     return fields.optional(key).map(Value::text);
   }
 
-  private boolean isOnDocker() {
-    return word("on").map("docker"::equals).orElse(word("command").isPresent());
+  private boolean isReal() {
+    return word("on")
+        .map("docker"::equals)
+        .orElse(word("command").or(() -> word("kubernetes")).isPresent());
   }
 
   Optional<Path> known() {
@@ -105,10 +111,14 @@ record NightSearch(
   ExplorationSpace space(Registry registry) {
     SpaceOptions options =
         new SpaceOptions(
-            word("target").orElse(word("compose").isPresent() ? TestCommandsTarget.NAME : "paxos"),
+            word("target")
+                .orElse(
+                    word("compose").or(() -> word("kubernetes")).isPresent()
+                        ? TestCommandsTarget.NAME
+                        : "paxos"),
             word("node"),
             word("workload"),
-            word("nemesis").orElse(isOnDocker() ? ExplorationSpace.DEFAULT : "all"),
+            word("nemesis").orElse(isReal() ? ExplorationSpace.DEFAULT : "all"),
             word("plant"),
             word("compose"),
             word("services"));
@@ -124,15 +134,25 @@ record NightSearch(
           .optional("set")
           .ifPresent(
               set -> set.entries().forEach((key, value) -> settings.put(key, value.scalar())));
-      if (isOnDocker()) {
-
-        return options.onDocker(
-            registry,
+      if (word("kubernetes").isPresent()
+          ? word("on").isPresent()
+          : word("context").or(() -> word("port")).isPresent()) {
+        throw new IllegalArgumentException(
+            "'context' and 'port' need 'kubernetes', which takes the place of 'on'");
+      }
+      if (isReal()) {
+        HostAccess host =
             new HostAccess(
                 word("command").map(line -> List.of("sh", "-c", line)).orElse(List.of()),
                 settings,
-                word("share")),
-            settings);
+                word("share"),
+                word("context"));
+        return word("kubernetes")
+            .map(
+                files ->
+                    KubernetesTarget.space(
+                        files, word("port").stream().toList(), options, registry, host, settings))
+            .orElseGet(() -> options.onDocker(registry, host, settings));
       }
       if (word("command").or(() -> word("share")).isPresent()) {
         throw new IllegalArgumentException("'command' and 'share' need 'on: docker'");

@@ -2,7 +2,7 @@ package dev.ordeal.harness.nightly;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
@@ -136,7 +136,7 @@ final class NightSearches {
             }
           };
       try (TrialSimulator simulator = TrialSimulator.forSearchOf(time)) {
-        if (!plan.isOnDocker()) {
+        if (!plan.isReal()) {
           new SimEnvironment().check(plan.space().target());
         }
         ClusterSearch.run(plan, simulator, progress, interrupted);
@@ -210,7 +210,7 @@ final class NightSearches {
                 .threads()
                 .orElseGet(
                     () ->
-                        ComposeTarget.hostOf(search.space.target()).isPresent()
+                        RealStack.hostOf(search.space.target()).isPresent()
                             ? SearchPlan.ANY_THREADS
                             : SimEnvironment.threads(search.space.target()))),
         SearchPlan.Ending.BUDGET,

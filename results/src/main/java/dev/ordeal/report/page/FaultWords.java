@@ -27,6 +27,10 @@ final class FaultWords {
           case "recreate" -> "Give " + what + " a new container";
           case "move" -> "Give " + what + " a new address";
           case "pause" -> "Pause " + what;
+          case "kill-container" -> "Kill a container of " + what;
+          case "evict" -> "Evict a pod of " + what;
+          case "roll-out" -> "Give " + what + " a rolling update";
+          case "scale-down" -> "Remove all pods of " + what;
           case "fail-dns" -> "Drop the name look-ups of " + what;
           case "reset" -> "Reset the connections of " + what;
           case "partition" -> "Cut the network, " + what;

@@ -37,7 +37,9 @@ public record Diagnosis(String title, String group, List<Line> lines, Symptom sy
     WAITS_WITHOUT_A_LIMIT,
     RECOVERS_LATE,
     LOSES_EARLIER_DATA,
-    FAILS_AFTER_AN_INTERRUPTED_START;
+    FAILS_AFTER_AN_INTERRUPTED_START,
+    RESTARTED_BY_ITS_LIVENESS_PROBE,
+    ALLOWS_NO_EVICTION;
 
     public String heading() {
       return Phrases.capitalized(name().toLowerCase(Locale.ROOT).replace('_', ' '));

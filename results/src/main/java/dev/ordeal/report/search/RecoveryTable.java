@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  */
 public record RecoveryTable(List<RecoveryCell> cells) {
   /** The columns that a pass needs. */
-  public static final List<String> MAIN_FAULTS = List.of("kill", "restart", "outage", "replace");
+  public static final List<String> MAIN_FAULTS =
+      List.of("kill", "restart", "outage", "replace", "eviction", "rolling update");
 
   /** The only column in which a job has a cell. */
   public static final String FIRST_START = "first start";

@@ -17,6 +17,7 @@ enum Area {
   LINUX,
   IMAGES,
   RECOVERY,
+  KUBERNETES,
   SEARCH,
   JUNIT,
   SYSTEMS,

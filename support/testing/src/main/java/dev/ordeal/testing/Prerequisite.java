@@ -20,6 +20,8 @@ public enum Prerequisite {
   COMPOSE,
   /** The plugin {@code docker compose}, which knows more keys than Compose 1. */
   COMPOSE_2,
+  /** The cluster of {@code .ci/cluster}, with its variables set. */
+  KUBERNETES,
   /** The engines that {@code ORDEAL_ENGINES} names. */
   SEVERAL_ENGINES,
   /** A compiler or interpreter: C, Go, Python, Node.js or Ruby. */

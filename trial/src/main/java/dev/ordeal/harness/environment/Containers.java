@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A deployment of a Compose file, in whose containers test commands can run. All methods are called
- * in the thread of the trial's loop.
+ * A deployment of a stack, in whose containers test commands can run. All methods are called in the
+ * thread of the trial's loop.
  *
  * <p>This type is internal.
  */
@@ -94,7 +94,9 @@ public interface Containers {
    *
    * @param call its number among the calls to the services that it depends on, from 1
    */
-  InterruptedStart interruptStart(String service, int call);
+  default InterruptedStart interruptStart(String service, int call) {
+    throw needsCompose();
+  }
 
   /**
    * Says how a recovery may differ on Docker.
@@ -143,10 +145,14 @@ public interface Containers {
    *
    * @return the files that the old one had written outside of its volumes
    */
-  CompletionStage<List<String>> recreate(String node);
+  default CompletionStage<List<String>> recreate(String node) {
+    throw needsCompose();
+  }
 
   /** Kills a node so that no peer hears of it. */
-  CompletionStage<Evidence> silentKill(String node);
+  default CompletionStage<Evidence> silentKill(String node) {
+    throw needsCompose();
+  }
 
   /**
    * A line of a container's output, which may hold secrets. Its time is that of the trial's loop.
@@ -171,19 +177,33 @@ public interface Containers {
    * Looks at all containers whose network can be seen. From now on, it counts the attempts to reach
    * them and these addresses.
    */
-  List<Traffic> traffic(List<String> formerAddresses);
+  default List<Traffic> traffic(List<String> formerAddresses) {
+    return List.of();
+  }
 
   /** Gives a stopped node an address that no container has had, and returns it. */
-  String move(String node);
+  default String move(String node) {
+    throw needsCompose();
+  }
 
   /** Resets a node's connections to other hosts, and returns how many there were. */
-  int resetConnections(String node);
+  default int resetConnections(String node) {
+    throw needsCompose();
+  }
 
   /** Sets whether a node's DNS queries get no answer. */
-  void dropLookUps(String node, boolean drops);
+  default void dropLookUps(String node, boolean drops) {
+    throw needsCompose();
+  }
 
   /** Returns how many queries were dropped since that was last turned on. */
-  long droppedLookUps(String node);
+  default long droppedLookUps(String node) {
+    throw needsCompose();
+  }
+
+  private static UnsupportedOperationException needsCompose() {
+    return new UnsupportedOperationException("this needs a Compose file");
+  }
 
   /** A container, across its restarts. */
   interface Container {
@@ -196,12 +216,18 @@ public interface Containers {
      * Returns the executable files and the symbolic links in the subfolders of a folder, as {@code
      * subfolder/name}; none if there is no such folder.
      */
-    List<String> executables(String folder);
+    default List<String> executables(String folder) {
+      throw needsCompose();
+    }
 
-    boolean hasFile(String path);
+    default boolean hasFile(String path) {
+      throw needsCompose();
+    }
 
     /** Returns whether other hosts can connect to this TCP port. */
-    boolean listens(int port);
+    default boolean listens(int port) {
+      throw needsCompose();
+    }
 
     /** Starts a command with the container's user, variables and folder. */
     Execution run(List<String> command);
@@ -210,7 +236,9 @@ public interface Containers {
      * Returns the lines that its processes have written to {@link #SDK_FILE} since the last call.
      * Most SDKs truncate that file and write at their own offset, which must lose no line.
      */
-    List<String> newSdkLines();
+    default List<String> newSdkLines() {
+      throw needsCompose();
+    }
   }
 
   /** A program that was started in a container. */

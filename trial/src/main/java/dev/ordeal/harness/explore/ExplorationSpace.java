@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.jvm.LaunchCheck;
 import dev.ordeal.harness.environment.jvm.Races;
@@ -123,9 +124,12 @@ public record ExplorationSpace(
    */
   public static ExplorationSpace of(
       Target target, WorkloadPlan workload, Faults known, String nemesis) {
-    if (ComposeTarget.hostOf(target).isPresent()) {
+    if (RealStack.hostOf(target).isPresent()) {
+      boolean hasPods = RealStack.of(target).orElseThrow().hasPods();
       List<String> columns =
-          Stream.concat(Stream.of(ServiceFault.values()).map(ServiceFault::fault), Stream.of(CALLS))
+          Stream.concat(
+                  ServiceFault.of(hasPods).map(ServiceFault::fault),
+                  Stream.of(CALLS).filter(any -> !hasPods))
               .distinct()
               .toList();
       List<String> named =

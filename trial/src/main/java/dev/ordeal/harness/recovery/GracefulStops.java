@@ -62,6 +62,22 @@ public final class GracefulStops {
     }
   }
 
+  /** Counts the requests that began while a service that should serve had its pods replaced. */
+  public void podsReplaced(Outcomes requests, long fromNanos, long untilNanos) {
+    for (Outcomes.Sample each : requests.samples()) {
+      if (each.beganNanos() <= untilNanos && each.endedNanos() >= fromNanos) {
+        underWay++;
+        if (each.isError()) {
+          errors.add(
+              "the first %s %s after the fault began"
+                  .formatted(
+                      each.fate() == Outcomes.Fate.FAILED ? "failed" : "hung",
+                      Phrases.seconds(Math.max(0, each.beganNanos() - fromNanos))));
+        }
+      }
+    }
+  }
+
   /** Returns the words for a cell; none if the stops did no harm. */
   public String brief() {
     List<String> parts = new ArrayList<>();

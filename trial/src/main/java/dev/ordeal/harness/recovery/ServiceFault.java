@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery;
 
+import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.Target;
@@ -162,7 +163,11 @@ public enum ServiceFault {
       return Optional.of("it depends on no other service")
           .filter(any -> service.dependencies().isEmpty());
     }
-  };
+  },
+  CONTAINER_KILL(PodFault.KILL_CONTAINER, "a container of %s is killed"),
+  EVICTION(PodFault.EVICT, "a pod of %s is evicted"),
+  ROLLING_UPDATE(PodFault.ROLL_OUT, "%s gets a rolling update"),
+  SCALE_DOWN(PodFault.SCALE_DOWN, "%s has no pods for a minute");
 
   /** The numbers of the calls at which a first start is interrupted. */
   static final List<Integer> MOMENTS = List.of(6, 24, 96, 384, 1_536);
@@ -177,6 +182,15 @@ public enum ServiceFault {
   ServiceFault(String fault, String phrase) {
     this.phrase = phrase;
     this.fault = fault;
+  }
+
+  ServiceFault(PodFault fault, String phrase) {
+    this(fault.word(), phrase);
+  }
+
+  /** Returns the columns of a stack with pods, or those of any other. */
+  public static Stream<ServiceFault> of(boolean hasPods) {
+    return Stream.of(values()).filter(each -> PodFault.named(each.fault).isPresent() == hasPods);
   }
 
   /** Returns the fault that it needs, as on the command line. */
@@ -205,11 +219,20 @@ public enum ServiceFault {
   }
 
   public String words() {
-    return this == NO_DNS ? "no DNS" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return switch (this) {
+      case NO_DNS -> "no DNS";
+      case CONTAINER_KILL -> KILL.words();
+      case SCALE_DOWN -> OUTAGE.words();
+      default -> name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    };
+  }
+
+  public boolean isOutage() {
+    return this == OUTAGE || this == SCALE_DOWN;
   }
 
   /** Says what these steps do, in words that can follow "after". */
-  static String describe(Target target, List<WalkStep> steps) {
+  public static String describe(Target target, List<WalkStep> steps) {
     List<Call> calls = brokenBy(steps).distinct().toList();
     if (calls.size() == 1 && essentials(steps).isEmpty()) {
       Call call = calls.get(0);
@@ -324,7 +347,10 @@ public enum ServiceFault {
   }
 
   /** Returns its steps, after which no fault is in force. */
-  abstract List<WalkStep> steps(Service service, List<Service> all);
+  List<WalkStep> steps(Service service, List<Service> all) {
+    WalkStep step = new WalkStep.OfPods(PodFault.named(fault).orElseThrow(), service.nodes());
+    return isOutage() ? lasting(step, back(service)) : List.of(step);
+  }
 
   private static WalkStep out(Way way, Service service) {
     return new WalkStep.Out(way, service.nodes());

@@ -2,6 +2,7 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
@@ -38,7 +39,7 @@ final class PlanRefusals {
   static Optional<String> of(TrialPlan plan, TrialScript script) {
     Judge judge = Judge.of(plan.target());
     boolean isOfCompose = ComposeTarget.of(plan.target()).isPresent();
-    if (!judge.hasClients() && !usesCompose(plan) && !isOfCompose) {
+    if (!judge.hasClients() && !usesCompose(plan) && RealStack.of(plan.target()).isEmpty()) {
       return Optional.of("test commands run in the services of a Compose file: use --compose");
     }
     Optional<String> impossible =

@@ -84,6 +84,9 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
     if (step instanceof WalkStep.InterruptStart) {
       return Optional.of(new Need(Kind.FAULT, "a kill at the first start"));
     }
+    if (step instanceof WalkStep.OfPods pods) {
+      return Optional.of(new Need(Kind.FAULT, pods.kind().word()));
+    }
     if (step instanceof WalkStep.FailDns) {
       return Optional.of(new Need(Kind.FAULT, "failing look-ups"));
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.scenario;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.history.text.Json;
@@ -20,6 +21,10 @@ public final class ScenarioSource {
   private static final Pattern TARGET_LINE =
       Pattern.compile("(?m)^(target +|(?=stack ))(\\S+)(.* compose=)\"([^\"\\\\]+)\"");
 
+  private static final Pattern OF_PODS = Pattern.compile("(?m)^stack (.* )?kubernetes=.*");
+  private static final Pattern MANIFESTS =
+      Pattern.compile("(?<= (kubernetes|values)=)\"([^\"\\\\]+)\"");
+
   private static final String ON_DOCKER = " " + ComposeTarget.ON_DOCKER + "=true";
 
   private ScenarioSource() {}
@@ -38,32 +43,50 @@ public final class ScenarioSource {
         throw new IOException(
             "--compose applies only to a seed, or to a scenario of a Compose file");
       }
-      return text;
+      return OF_PODS
+          .matcher(text)
+          .replaceFirst(stack -> Matcher.quoteReplacement(withFoundManifests(stack.group(), file)));
     }
     String target =
         TargetFile.isPath(line.group(2))
             ? Json.JSON.writeValueAsString(find(line.group(2), file))
             : line.group(2);
-    String files =
-        compose.orElseGet(
-            () ->
-                Stream.of(line.group(4).split(" *, *", -1))
-                    .map(name -> find(name, file))
-                    .collect(Collectors.joining(",")));
+    String files = compose.orElseGet(() -> findAll(line.group(4), file));
     return line.replaceFirst(
         Matcher.quoteReplacement(
             line.group(1) + target + line.group(3) + Json.JSON.writeValueAsString(files)));
   }
 
-  /** Returns whether the text of a scenario was recorded on Docker. */
-  public static boolean isOfDocker(String text) {
-    return text.lines()
-        .anyMatch(line -> line.matches("(target|stack) .*") && line.contains(ON_DOCKER));
+  private static String withFoundManifests(String line, Path scenario) {
+    return MANIFESTS
+        .matcher(line)
+        .replaceAll(
+            paths ->
+                Matcher.quoteReplacement(
+                    new TextNode(findAll(paths.group(2), scenario)).toString()));
+  }
+
+  private static String findAll(String names, Path scenario) {
+    return Stream.of(names.split(" *, *", -1))
+        .map(name -> find(name, scenario))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Returns whether the text of a scenario was recorded in a cluster. */
+  public static boolean isOfPods(String text) {
+    return OF_PODS.matcher(text).find();
+  }
+
+  /** Returns whether the text of a scenario was recorded with a real stack. */
+  public static boolean isReal(String text) {
+    return isOfPods(text)
+        || text.lines()
+            .anyMatch(line -> line.matches("(target|stack) .*") && line.contains(ON_DOCKER));
   }
 
   /** Returns a text whose stack is read for Docker, which needs nothing of the simulator. */
   public static String forDocker(String text) {
-    return isOfDocker(text) ? text : TARGET_LINE.matcher(text).replaceFirst("$0" + ON_DOCKER);
+    return isReal(text) ? text : TARGET_LINE.matcher(text).replaceFirst("$0" + ON_DOCKER);
   }
 
   private static String find(String name, Path scenario) {
@@ -71,7 +94,7 @@ public final class ScenarioSource {
         Stream.iterate(
             scenario.toAbsolutePath().normalize().getParent(), Objects::nonNull, Path::getParent);
     return Stream.concat(Stream.of(Path.of(name)), above.map(folder -> folder.resolve(name)))
-        .filter(Files::isRegularFile)
+        .filter(Files::exists)
         .findFirst()
         .map(Path::toString)
         .orElse(name);

@@ -24,6 +24,10 @@ record ServiceNames(List<ServicesTarget.Service> services, NodeNames shown) {
           "recreate",
           "vanish",
           "fail-dns",
+          "kill-container",
+          "evict",
+          "roll-out",
+          "scale-down",
           "reset",
           "fill-disk",
           "fail-fsync");

@@ -26,6 +26,7 @@ record StackLine(Map<String, Object> ofTarget, Map<String, Object> ofWorkload) {
         (name, value) ->
             (limits.find(name).isPresent() ? line.ofWorkload : line.ofTarget).put(name, value));
     Optional.ofNullable(all.get("services"))
+        .filter(any -> all.containsKey("compose"))
         .ifPresent(nodes -> line.ofTarget.putIfAbsent(ComposeTarget.SERVING, nodes));
     return line;
   }

@@ -134,8 +134,8 @@ public final class ClusterSearch {
       SearchProgress progress,
       BooleanSupplier interrupted)
       throws TrialException, IOException, InterruptedException {
-    if (plan.isOnDocker()) {
-      return new DockerSearch(plan, progress, interrupted).run();
+    if (plan.isReal()) {
+      return new RealSearch(plan, progress, interrupted).run();
     }
     List<SeedPath> earlier =
         plan.corpus().isEmpty() ? List.of() : new SeedFile(plan.corpus().get().path(), "").read();

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
@@ -31,12 +32,12 @@ public record Commands(
     BiFunction<Path, List<String>, String> recheck) {
   /** Returns those of the command line, for a search with these further options. */
   public static Commands of(ExplorationSpace space, List<String> options) {
-    Optional<HostAccess> host = ComposeTarget.hostOf(space.target());
+    Optional<HostAccess> host = RealStack.hostOf(space.target());
     String ending = host.map(HostAccess::storedOptions).orElse("");
     String search =
         Shell.ordeal("explore")
             + (host.isPresent()
-                ? ofDocker(space) + " --nemesis " + space.nemesis()
+                ? ofStack(space) + " --nemesis " + space.nemesis()
                 : space.replayCommand().substring(Shell.ordeal("replay").length()))
             + options.stream().map(each -> " " + Shell.quoted(each)).collect(Collectors.joining())
             + ending;
@@ -56,7 +57,7 @@ public record Commands(
   static String onDocker(ExplorationSpace space) {
     return "This runs the stack on Docker, where it can reach the network: "
         + (RecoveryStrategy.hasOnlyTable(space)
-            ? Shell.ordeal("explore", "--on", "docker") + ofDocker(space)
+            ? Shell.ordeal("explore", "--on", "docker") + ofStack(space)
             : Shell.ordeal(
                 "test",
                 "--on",
@@ -67,7 +68,7 @@ public record Commands(
                 space.target().settings().changes().get(DockerEnvironment.COMPOSE)));
   }
 
-  private static String ofDocker(ExplorationSpace space) {
+  private static String ofStack(ExplorationSpace space) {
     Map<String, Object> settings = new LinkedHashMap<>(space.target().settings().changes());
     settings.putAll(space.workload().settings().changes());
     settings.remove(ComposeTarget.ON_DOCKER);
@@ -77,7 +78,7 @@ public record Commands(
     return Secrets.masked(settings).entrySet().stream()
         .map(
             each ->
-                ComposeTarget.OPTIONS.contains(each.getKey())
+                RealStack.of(space.target()).orElseThrow().options().contains(each.getKey())
                     ? " --" + each.getKey() + " " + Shell.quoted(each.getValue().toString())
                     : " --set " + Shell.quoted(each.toString()))
         .collect(Collectors.joining());

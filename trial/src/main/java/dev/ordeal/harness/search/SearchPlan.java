@@ -1,5 +1,6 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
@@ -109,8 +110,8 @@ public record SearchPlan(
     return bounds.threads() == ANY_THREADS ? OptionalInt.empty() : OptionalInt.of(bounds.threads());
   }
 
-  public boolean isOnDocker() {
-    return ComposeTarget.hostOf(space.target()).isPresent();
+  public boolean isReal() {
+    return RealStack.hostOf(space.target()).isPresent();
   }
 
   /**
@@ -124,7 +125,10 @@ public record SearchPlan(
 
   /** Returns the name that the user gave it, or else its Compose files or its target. */
   String subject() {
-    return stack().filter(any -> name.equals(nameOf(space))).map(ComposeTarget::files).orElse(name);
+    return RealStack.of(space.target())
+        .filter(any -> name.equals(nameOf(space)))
+        .map(RealStack::files)
+        .orElse(name);
   }
 
   private static final String RECOVERY = "recovery";

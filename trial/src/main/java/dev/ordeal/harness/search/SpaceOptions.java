@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -80,31 +81,54 @@ public record SpaceOptions(
   /** Returns the space of a stack on Docker. */
   public ExplorationSpace onDocker(
       Registry registry, HostAccess host, Map<String, String> settings) {
+    if (host.context().isPresent()) {
+      throw new IllegalArgumentException("--context needs --kubernetes with the manifests");
+    }
     if (compose.isEmpty()
         || !target.equals(TestCommandsTarget.NAME)
         || Stream.of(node, workload, plant).anyMatch(Optional::isPresent)) {
       throw new IllegalArgumentException(
           "on Docker, a search judges a stack by its own tests: give --compose, and no target or workload; 'test --on docker' runs those");
     }
+    return ofRealStack(
+        registry,
+        host,
+        settings,
+        List.of("jobs"),
+        ofStack -> {
+          ofStack.put(DockerEnvironment.COMPOSE, compose.get());
+          ofStack.put(DockerEnvironment.SERVICES, services.orElse(""));
+          return TrialSimulator.withRoles(ComposeTarget.onDocker(ofStack, host));
+        });
+  }
+
+  /**
+   * Returns the space of any stack that runs really.
+   *
+   * @param further the names of the settings that only its kind has
+   * @param stack reads it with the settings that are not the workload's
+   */
+  public ExplorationSpace ofRealStack(
+      Registry registry,
+      HostAccess host,
+      Map<String, String> settings,
+      List<String> further,
+      Function<Map<String, Object>, Target> stack) {
     if (!host.tests().isEmpty() && settings.containsKey(ComposeTarget.TESTS)) {
       throw new IllegalArgumentException(
           "give the tests either by --set tests or after --, not both");
     }
-    Map<String, Object> ofStack =
-        new TreeMap<>(
-            Map.of(
-                DockerEnvironment.COMPOSE,
-                compose.get(),
-                DockerEnvironment.SERVICES,
-                services.orElse("")));
+    Map<String, Object> ofStack = new TreeMap<>();
     Settings limits =
         new CommandWorkload().settings().with(CommandWorkload.TRAFFIC, TrafficMode.REQUESTS);
     List<String> names =
-        Stream.concat(
-                Stream.concat(
-                    Stream.of(ComposeTarget.TESTS, "jobs", UpgradableTarget.UPGRADE_TO.name()),
-                    HostAccess.SETTINGS.stream()),
-                limits.declared().stream().map(Setting::name))
+        Stream.of(
+                List.of(ComposeTarget.TESTS),
+                further,
+                List.of(UpgradableTarget.UPGRADE_TO.name()),
+                HostAccess.SETTINGS,
+                limits.declared().stream().map(Setting::name).toList())
+            .flatMap(List::stream)
             .toList();
     for (Map.Entry<String, String> each : settings.entrySet()) {
       if (limits.find(each.getKey()).isPresent()) {
@@ -113,14 +137,14 @@ public record SpaceOptions(
         ofStack.put(each.getKey(), each.getValue());
       } else {
         throw new IllegalArgumentException(
-            Nearest.unknown("setting on Docker", each.getKey(), names));
+            Nearest.unknown(
+                host.context().isPresent() ? "setting in a cluster" : "setting on Docker",
+                each.getKey(),
+                names));
       }
     }
     return ExplorationSpace.of(
-        TrialSimulator.withRoles(ComposeTarget.onDocker(ofStack, host)),
-        new CommandWorkload(limits),
-        registry.faults(),
-        nemesis);
+        stack.apply(ofStack), new CommandWorkload(limits), registry.faults(), nemesis);
   }
 
   /**

@@ -174,7 +174,8 @@ public record Stack(List<ComposeService> services) {
     return named.isEmpty() ? candidates : named;
   }
 
-  private static String repository(String image) {
+  /** Returns the name of an image without its tag and digest. */
+  public static String repository(String image) {
     return image.replaceFirst("(:[^/@]*)?(@.*)?$", "");
   }
 

@@ -11,20 +11,26 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * What a stack on Docker may run and use on this machine. No scenario or run stores it, so a file
- * from somebody else cannot run a command here.
+ * What a real stack may run and use on this machine. No scenario or run stores it, so a file from
+ * somebody else cannot run a command here, or choose a cluster.
  *
  * <p>This type is internal.
  *
  * @param tests a program and its arguments; none if the tests run in a container
  * @param lines for the shell, by the names of their {@link #SETTINGS}
  * @param shared the value of {@code --share}
+ * @param context the value of {@code --context}, if the stack runs in a cluster and not on Docker
  */
-public record HostAccess(List<String> tests, Map<String, String> lines, Optional<String> shared) {
+public record HostAccess(
+    List<String> tests,
+    Map<String, String> lines,
+    Optional<String> shared,
+    Optional<String> context) {
   /** The settings whose value is a command, on this machine or in a service. */
   public static final List<String> SETTINGS = List.of("setup", "write", "list", "read");
 
-  public static final HostAccess NONE = new HostAccess(List.of(), Map.of(), Optional.empty());
+  public static final HostAccess NONE =
+      new HostAccess(List.of(), Map.of(), Optional.empty(), Optional.empty());
 
   /** What a setting has in place of such a command. */
   public static final String ON_HOST = "on-host";
@@ -33,6 +39,10 @@ public record HostAccess(List<String> tests, Map<String, String> lines, Optional
 
   /** Takes any settings, and keeps the commands for this machine. */
   public HostAccess {
+    if (context.filter(String::isBlank).isPresent()) {
+      throw new IllegalArgumentException(
+          "--context is empty, and Ordeal never assumes the current one");
+    }
     lines = new TreeMap<>(lines);
     lines
         .entrySet()
@@ -61,7 +71,9 @@ public record HostAccess(List<String> tests, Map<String, String> lines, Optional
   }
 
   private String options(UnaryOperator<String> shown, List<String> command) {
-    List<String> words = new ArrayList<>(List.of("--on", "docker"));
+    List<String> words =
+        new ArrayList<>(
+            context.map(name -> List.of("--context", name)).orElse(List.of("--on", "docker")));
     shared.ifPresent(names -> words.addAll(List.of("--share", names)));
     lines.forEach((name, line) -> words.addAll(List.of("--set", name + "=" + shown.apply(line))));
     if (!command.isEmpty()) {

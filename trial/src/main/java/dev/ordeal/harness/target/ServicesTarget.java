@@ -90,6 +90,11 @@ public interface ServicesTarget extends JoiningTarget {
 
   NodeNames shownNames();
 
+  /** Returns whether each node is a service with pods, and so gets only a {@link PodFault}. */
+  default boolean hasPods() {
+    return false;
+  }
+
   List<Service> services();
 
   /** Returns the {@link #jobs} as services without nodes. */

@@ -3,6 +3,7 @@ package dev.ordeal.harness.walk;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.TestCommand.Kind;
 import dev.ordeal.workload.settings.Nearest;
@@ -110,6 +111,22 @@ public final class CommandLines {
 
   /** Returns why a step cannot follow these, in a scenario of this target. */
   public static Optional<String> refusal(Target target, List<WalkStep> before, WalkStep step) {
+    boolean hasPods =
+        TargetAbilities.of(target)
+            .find(ServicesTarget.class)
+            .filter(ServicesTarget::hasPods)
+            .isPresent();
+    boolean isOfPods = step instanceof WalkStep.OfPods;
+    boolean fitsAnyStack =
+        step instanceof WalkStep.Wait
+            || step instanceof WalkStep.Back
+            || (step instanceof WalkStep.OfSuite && !(step instanceof WalkStep.OfCalls));
+    if (isOfPods != hasPods && !fitsAnyStack) {
+      return Optional.of(
+          hasPods
+              ? "the faults of pods are kill-container, evict, roll-out and scale-down"
+              : "this step needs a stack of pods: for a Compose file, write 'kill' or 'recreate'");
+    }
     if (step instanceof WalkStep.Move
         && !ServicesTarget.servicesOf(target).stream()
             .filter(each -> !each.hasFixedAddress())

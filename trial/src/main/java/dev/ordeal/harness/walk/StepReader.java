@@ -1,5 +1,6 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.harness.walk.WalkStep.Part;
 import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.nemesis.ActionFault;
@@ -164,6 +165,8 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
       case WalkStep.FailDns.WORD -> new WalkStep.FailDns(nodes(first, words));
       case WalkStep.Move.WORD -> new WalkStep.Move(nodes(first, words));
       case WalkStep.Recreate.WORD -> new WalkStep.Recreate(nodes(first, words));
+      case "kill-container", "evict", "roll-out", "scale-down" ->
+          new WalkStep.OfPods(PodFault.named(first).orElseThrow(), nodes(first, words));
       case "back" -> new WalkStep.Back(nodes(first, words));
       case "reset" -> new WalkStep.Reset(nodes(first, words));
       case "wait" -> new WalkStep.Wait(TimeText.nanos(String.join(" ", words)));

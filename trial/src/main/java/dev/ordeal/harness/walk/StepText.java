@@ -1,5 +1,6 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.nemesis.Faults;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,10 @@ public final class StepText {
           WalkStep.Move.WORD,
           WalkStep.Recreate.WORD,
           WalkStep.FailDns.WORD,
+          PodFault.KILL_CONTAINER.word(),
+          PodFault.EVICT.word(),
+          PodFault.ROLL_OUT.word(),
+          PodFault.SCALE_DOWN.word(),
           "remove",
           "add",
           "replace",
@@ -119,6 +124,9 @@ public final class StepText {
     }
     if (step instanceof WalkStep.FailDns) {
       return WalkStep.FailDns.WORD + " " + nodes;
+    }
+    if (step instanceof WalkStep.OfPods pods) {
+      return pods.kind().word() + " " + nodes;
     }
     if (step instanceof WalkStep.Fast) {
       return "fast";

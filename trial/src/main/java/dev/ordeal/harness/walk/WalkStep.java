@@ -1,5 +1,6 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
@@ -262,6 +263,14 @@ public sealed interface WalkStep {
     @Override
     public Recreate with(List<String> others) {
       return new Recreate(others);
+    }
+  }
+
+  /** Injects a fault into the pods of services, one after the other. */
+  record OfPods(PodFault kind, List<String> nodes) implements WalkStep {
+    @Override
+    public OfPods with(List<String> others) {
+      return new OfPods(kind, others);
     }
   }
 

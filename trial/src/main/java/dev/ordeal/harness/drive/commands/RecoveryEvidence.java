@@ -2,6 +2,7 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.Pods;
 import dev.ordeal.harness.recovery.BrokenCall;
 import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.recovery.FailedRun;
@@ -13,6 +14,7 @@ import dev.ordeal.harness.recovery.Outcomes;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryRule;
 import dev.ordeal.harness.recovery.Rule;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.Warnings;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.Diagnosis;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,6 +63,7 @@ final class RecoveryEvidence {
   private List<String> lostReads = List.of();
   private Optional<FirstStartFailure> firstStart = Optional.empty();
   private boolean hasStandby;
+  private final Optional<Pods> pods;
 
   /** The services whose health checks passed when the stack was last seen broken and unaided. */
   private Set<String> healthy = Set.of();
@@ -69,6 +73,7 @@ final class RecoveryEvidence {
     forbidsDowntime = settings.get(CommandWorkload.NO_DOWNTIME);
     isStrict = settings.get(CommandWorkload.STRICT);
     containers = (Containers) trial.deployment();
+    pods = containers instanceof Pods own ? Optional.of(own) : Optional.empty();
     timeline = new FaultTimeline(trial.target());
     stops =
         new GracefulStops(
@@ -186,6 +191,15 @@ final class RecoveryEvidence {
       long soundNanos,
       Optional<ItemClients> items,
       Optional<BrokenCall> call) {
+    if (steps.stream().anyMatch(WalkStep.OfPods.class::isInstance)
+        && steps.stream().allMatch(this::allowsNoDowntime)
+        && !hasStaleRequest) {
+      requests.ifPresent(
+          all -> stops.podsReplaced(all, faultNanos(soundNanos), trial.nemesis().changedAtNanos()));
+    }
+    Optional<Pods.Observations> cluster = pods.map(Pods::takeObservations);
+    UnaryOperator<Diagnosis> explain =
+        found -> cluster.map(each -> each.explain(found)).orElse(found);
     RecoveryResult result =
         plain.outcome().isPass() ? stops.judge(explained(plain), forbidsDowntime) : plain;
     // The caveats of a rule are about its time, and a cell with requests shows theirs.
@@ -205,6 +219,7 @@ final class RecoveryEvidence {
               trial.nemesis().changedAtNanos() - trial.nemesis().firstChangeSince(soundNanos)
                   >= LASTING_NANOS));
     }
+    cluster.map(Pods.Observations::caveats).ifPresent(caveats::addAll);
     if (hasStaleRequest) {
       caveats.add(
           "A repeated request kept failing after the tests had passed again, perhaps because its login or its data was gone. It is not counted from then on.");
@@ -216,13 +231,15 @@ final class RecoveryEvidence {
         new RecoveryResult.Details(
             stops.brief(),
             result.outcome().isFailure()
-                ? List.of(diagnosis(result, steps, soundNanos, items, call))
+                ? List.of(explain.apply(diagnosis(result, steps, soundNanos, items, call)))
                 : List.of(),
             result.outcome().isPass() ? "" : plain.details().output() + failedOutput,
             List.copyOf(jobs),
             caveats,
-            result.outcome().isPass() ? marks(plain) : List.of(),
-            result.outcome().isPass() && isOfRecovery ? warnings(steps, call) : List.of(),
+            result.outcome().isPass() ? marks(plain, cluster) : List.of(),
+            result.outcome().isPass() && isOfRecovery
+                ? warnings(steps, call, cluster).stream().map(explain).toList()
+                : List.of(),
             call.map(BrokenCall::hits).orElse(0),
             trial.nemesis().changedAtNanos() >= Math.max(1, soundNanos)
                 ? List.of(timeline.impact(faultNanos(soundNanos), steps, requests))
@@ -242,6 +259,14 @@ final class RecoveryEvidence {
     return isStrict ? result.with(details).strictly() : result.with(details);
   }
 
+  private boolean allowsNoDowntime(WalkStep step) {
+    return step instanceof WalkStep.OfSuite
+        || step instanceof WalkStep.Wait
+        || (step instanceof WalkStep.OfPods fault
+            && step.nodes().stream()
+                .allMatch(node -> pods.orElseThrow().shouldKeepServing(fault.kind(), node)));
+  }
+
   private long faultNanos(long soundNanos) {
     return firstStart
         .map(FirstStartFailure::killedNanos)
@@ -259,8 +284,9 @@ final class RecoveryEvidence {
     return passed.withItems(passed.outcome(), words, 0, passed.items());
   }
 
-  private List<String> marks(RecoveryResult passed) {
+  private List<String> marks(RecoveryResult passed, Optional<Pods.Observations> cluster) {
     List<String> marks = new ArrayList<>(passed.details().marks());
+    cluster.map(Pods.Observations::marks).ifPresent(marks::addAll);
     if (hasStandby) {
       marks.add("standby");
     }
@@ -270,14 +296,20 @@ final class RecoveryEvidence {
     return marks;
   }
 
-  private List<Diagnosis> warnings(List<WalkStep> steps, Optional<BrokenCall> call) {
+  private List<Diagnosis> warnings(
+      List<WalkStep> steps, Optional<BrokenCall> call, Optional<Pods.Observations> cluster) {
     List<Diagnosis.Line> loss = new ArrayList<>();
     lostReads.forEach(words -> loss.add(new Diagnosis.Line("read", words)));
     if (!loss.isEmpty()) {
       loss.addAll(DiscardedFiles.lines(trial.target(), discarded));
     }
-    return new Warnings(trial.target(), steps, call, containers.caveatsOfFailure())
-        .of(rule.orElseThrow(), stops, loss);
+    List<Diagnosis> all =
+        new ArrayList<>(
+            new Warnings(trial.target(), steps, call, containers.caveatsOfFailure())
+                .of(rule.orElseThrow(), stops, loss));
+    cluster.ifPresent(
+        each -> all.addAll(each.warnings(ServiceFault.describe(trial.target(), steps))));
+    return all;
   }
 
   Map<String, List<Containers.LogEntry>> logs() {

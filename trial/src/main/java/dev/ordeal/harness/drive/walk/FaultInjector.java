@@ -6,8 +6,10 @@ import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.harness.drive.commands.StepRunner;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Pods;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.recovery.DiscardedFiles;
+import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
@@ -228,6 +230,48 @@ public class FaultInjector {
       begin(place, new DnsFault((Containers) deployment, node), all);
     }
     all.run();
+  }
+
+  void injectIntoPods(WalkStep.OfPods step, String node, Runnable then) {
+    if (!runs(node)) {
+      then.run();
+      return;
+    }
+    PodInjection fault = new PodInjection(step, node, new CompletableFuture<>());
+    Runnable end = step.kind() == PodFault.SCALE_DOWN ? then : () -> goOn(List.of(node), then);
+    Join begun =
+        new Join(
+            () ->
+                afterPods(
+                    ((Pods) deployment)
+                        .inject(step.kind(), node)
+                        .thenApply(fault.effect()::complete),
+                    end));
+    begin(node, fault, begun);
+    begun.run();
+  }
+
+  /** Lets the pods of a node return before its fault is ended in the history. */
+  void restorePods(String node, Runnable then) {
+    if (deployment instanceof Pods pods && !runs(node)) {
+      afterPods(pods.restore(node), then);
+    } else {
+      then.run();
+    }
+  }
+
+  private void afterPods(CompletionStage<?> work, Runnable then) {
+    work.whenComplete(
+        (any, failure) ->
+            deployment
+                .loop()
+                .execute(
+                    () -> {
+                      if (failure != null) {
+                        throw new IllegalStateException(failure.getMessage(), failure);
+                      }
+                      then.run();
+                    }));
   }
 
   /** Keeps a fault in force while some work lasts. */

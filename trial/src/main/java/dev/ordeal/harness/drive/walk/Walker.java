@@ -241,8 +241,14 @@ public final class Walker implements Walk.Position {
       Runnable inject = () -> faults.inject(step, then);
       commands.ifPresentOrElse(tests -> tests.injecting(inject), inject);
     } else if (step instanceof WalkStep.Back) {
-      faults.back(step.nodes(), then);
-
+      each(step.nodes(), faults::restorePods, () -> faults.back(step.nodes(), then));
+    } else if (step instanceof WalkStep.OfPods pods) {
+      commands
+          .orElseThrow()
+          .injecting(
+              () ->
+                  each(
+                      step.nodes(), (node, rest) -> faults.injectIntoPods(pods, node, rest), then));
     } else if (step instanceof WalkStep.Fast) {
       faults.fast(then);
     } else if (step instanceof WalkStep.Wait wait) {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.compose;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.report.NodeNames;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -31,17 +32,16 @@ public record ComposeLayout(
     List<String> all = stack.names();
     for (Setting<String> setting :
         List.of(ComposeSettings.NODES, ComposeSettings.SERVING, ComposeSettings.JOBS)) {
-      for (String service : ComposeSettings.names(settings, setting)) {
+      for (String service : StackSettings.names(settings, setting)) {
         stack.service(service, settings.get(ComposeSettings.FILES));
       }
     }
     List<String> jobs =
         Stream.concat(
-                stack.jobs().stream(),
-                ComposeSettings.names(settings, ComposeSettings.JOBS).stream())
+                stack.jobs().stream(), StackSettings.names(settings, ComposeSettings.JOBS).stream())
             .distinct()
             .toList();
-    List<String> chosen = ComposeSettings.names(settings, ComposeSettings.NODES);
+    List<String> chosen = StackSettings.names(settings, ComposeSettings.NODES);
     Map<String, Replica> nodes = new LinkedHashMap<>();
     for (String service : chosen.isEmpty() ? all : chosen) {
       if (!jobs.contains(service)) {
@@ -57,7 +57,7 @@ public record ComposeLayout(
     stack.replicas().stream()
         .filter(replica -> !nodes.containsValue(replica))
         .forEach(replica -> others.put(replica.name(), replica));
-    List<String> asked = ComposeSettings.names(settings, ComposeSettings.SERVING);
+    List<String> asked = StackSettings.names(settings, ComposeSettings.SERVING);
     List<String> serving =
         nodes.keySet().stream()
             .filter(node -> asked.isEmpty() || asked.contains(nodes.get(node).service().name()))

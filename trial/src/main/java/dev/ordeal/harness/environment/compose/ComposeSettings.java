@@ -1,9 +1,12 @@
 package dev.ordeal.harness.environment.compose;
 
+import static dev.ordeal.harness.target.StackSettings.text;
+
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Judge;
+import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.workload.settings.Setting;
@@ -13,7 +16,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -33,16 +35,6 @@ final class ComposeSettings {
           ComposeTarget.TESTS,
           "TESTS",
           "Tests that judge recovery: SERVICE, 'SERVICE: COMMAND' or " + SuiteChoice.HEALTH_CHECKS);
-  static final Setting<String> SETUP =
-      text(
-          "setup",
-          "COMMAND",
-          "Runs once after each fresh start: 'SERVICE: COMMAND', or with Docker a command on this machine");
-  static final Setting<String> WRITE =
-      text("write", "COMMAND", "Hands in the item $ID, and exits with 0 if it is accepted");
-  static final Setting<String> LIST = text("list", "COMMAND", "Prints the finished items");
-  static final Setting<String> READ =
-      text("read", "COMMAND", "Succeeds if the item $ID is finished");
   static final Setting<Boolean> ON_DOCKER =
       new Setting<>(
           ComposeTarget.ON_DOCKER,
@@ -61,10 +53,10 @@ final class ComposeSettings {
           SERVING,
           JOBS,
           TESTS,
-          SETUP,
-          WRITE,
-          LIST,
-          READ,
+          StackSettings.SETUP,
+          StackSettings.WRITE,
+          StackSettings.LIST,
+          StackSettings.READ,
           ON_DOCKER,
           ChosenImage.SETTING,
           UpgradableTarget.UPGRADE_TO,
@@ -73,23 +65,8 @@ final class ComposeSettings {
 
   private ComposeSettings() {}
 
-  private static Setting<String> text(String name, String label, String description) {
-    return new Setting<>(name, ValueType.of(label, same -> same, same -> same), "", description);
-  }
-
-  static Optional<String> given(Settings own, Setting<String> setting) {
-    return Optional.of(own.get(setting)).filter(value -> !value.equals(setting.standard()));
-  }
-
   static boolean hasCommands(Settings own) {
     return !Collections.disjoint(own.changes().keySet(), HostAccess.SETTINGS);
-  }
-
-  static List<String> names(Settings own, Setting<String> setting) {
-    return given(own, setting).stream()
-        .flatMap(names -> Stream.of(names.split(" *, *", -1)))
-        .distinct()
-        .toList();
   }
 
   /**

@@ -2,11 +2,13 @@ package dev.ordeal.harness.environment.compose;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.ContainerTarget;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.docker.StackCopies;
 import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Replica;
@@ -21,7 +23,7 @@ import dev.ordeal.harness.target.NodePortsTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.RoleTarget;
-import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
@@ -53,7 +55,7 @@ import java.util.stream.Stream;
  * The services of a Compose file as a target. It has the name, the clients and the settings of
  * another target, and its {@link ComposeSettings}.
  */
-public final class ComposeTarget implements ServicesTarget, ContainerTarget, UpgradableTarget {
+public final class ComposeTarget implements RealStack, ContainerTarget, UpgradableTarget {
   /** The settings that only record what ran, and that a printed command leaves out. */
   public static final List<String> RECORDED =
       List.of(ComposeSettings.IMAGES.name(), ComposeSettings.CONFIG.name());
@@ -100,7 +102,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     stack = stackOf(clients, given);
     layout = ComposeLayout.of(stack, given);
     suite =
-        ComposeSettings.given(given, ComposeSettings.TESTS)
+        StackSettings.given(given, ComposeSettings.TESTS)
             .map(any -> suiteChoice().read(given, layout.jobs()));
     if (simulated.isPresent() && suite.filter(TestSuite::usesHost).isPresent()) {
       throw new IllegalArgumentException(
@@ -146,7 +148,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
             target,
             ComposeSettings.merged(ComposeSettings.NONE, target).with(settings),
             HostAccess.NONE)
-        : target.with(settings);
+        : Optional.of(settings)
+            .filter(any -> Judge.of(target) == Judge.TEST_COMMANDS)
+            .flatMap(RealStack::read)
+            .orElseGet(() -> target.with(settings));
   }
 
   /** Returns the stack of some settings for Docker, where its own tests judge it. */
@@ -162,15 +167,32 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
         : Stack.of(SimulatedStack.read(clients, own).tree());
   }
 
-  /** Returns what a target may use on this machine; empty unless it was made {@link #onDocker}. */
-  public static Optional<HostAccess> hostOf(Target target) {
-    return of(target).filter(compose -> compose.simulated.isEmpty()).map(compose -> compose.host);
+  @Override
+  public Optional<HostAccess> host() {
+    return Optional.of(host).filter(any -> simulated.isEmpty());
   }
 
-  /**
-   * Returns the target to begin again with, if services that it took for servers have ended by
-   * themselves.
-   */
+  @Override
+  public String place() {
+    return "Docker";
+  }
+
+  @Override
+  public List<String> changes() {
+    return ComposeFile.parse(files()).notes();
+  }
+
+  @Override
+  public int dependents(String service) {
+    return stack.needing(service).size();
+  }
+
+  @Override
+  public Copies copies(boolean isAlone) {
+    return new StackCopies(isAlone);
+  }
+
+  @Override
   public Optional<ComposeTarget> withNewJobs(List<String> ended, Consumer<String> notes) {
     if (jobs().containsAll(ended) || ended.containsAll(layout.servicesOf(layout.serving()))) {
       return Optional.empty();
@@ -215,12 +237,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
           "target " + clients.name() + " has no client for the services of a Compose file");
     }
     Map<String, Object> ofClients = ComposeSettings.ofClients(merged);
-    Map<String, Object> onHost = new TreeMap<>(host.lines());
-    onHost.replaceAll((name, line) -> HostAccess.ON_HOST);
-    Settings own = ComposeSettings.own(merged).with(onHost);
+    Settings own = StackSettings.withoutHostCommands(ComposeSettings.own(merged), host);
     return new ComposeTarget(
         ofClients.isEmpty() ? clients : clients.with(ofClients),
-        ComposeSettings.given(own, ComposeSettings.TESTS)
+        StackSettings.given(own, ComposeSettings.TESTS)
             .map(
                 tests ->
                     own.with(
@@ -239,6 +259,11 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   @Override
   public Target with(Settings chosen) {
     return create(clients, chosen, host);
+  }
+
+  @Override
+  public ComposeTarget with(HostAccess access) {
+    return onDocker(settings().changes(), access);
   }
 
   /** Returns it with the same clients, as a simulation has loaded them again. */
@@ -262,7 +287,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     return stack;
   }
 
-  /** Returns its files as the user has named them. */
+  @Override
   public String files() {
     return given.get(ComposeSettings.FILES);
   }
@@ -309,6 +334,11 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   public static void asGiven(Map<String, Object> settings) {
     Optional.ofNullable(settings.remove(SERVING))
         .ifPresent(faulted -> settings.put(DockerEnvironment.SERVICES, faulted));
+  }
+
+  @Override
+  public List<String> options() {
+    return OPTIONS;
   }
 
   /** Returns the {@link #OPTIONS} that make just these containers the nodes. */

@@ -1,10 +1,12 @@
 package dev.ordeal.harness.environment.compose;
 
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.docker.TestServices;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestSuite;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
    */
   public static Target decide(
       ComposeTarget target, Optional<String> date, Function<Target, List<ServiceState>> survey) {
-    if (ComposeTarget.hostOf(target).isPresent()) {
+    if (RealStack.hostOf(target).isPresent()) {
       return byNames(target);
     }
     if (mustGuessTests(target)) {
@@ -55,7 +57,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
 
   private static boolean mustGuessTests(ComposeTarget target) {
     return Judge.of(target) == Judge.TEST_COMMANDS
-        && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()
+        && StackSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()
         && (ComposeSettings.hasCommands(target.settings())
             || TestServices.in(target.stack(), target.simulation()::image).isEmpty());
   }
@@ -78,7 +80,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
               target.with(
                   Map.of(ComposeTarget.TESTS, target.suiteChoice().guess(target.settings()))));
     }
-    List<String> chosen = ComposeSettings.names(target.settings(), ComposeSettings.NODES);
+    List<String> chosen = StackSettings.names(target.settings(), ComposeSettings.NODES);
     List<String> jobs =
         target.stack().likelyJobs().stream().filter(job -> !chosen.contains(job)).toList();
     List<String> running = new ArrayList<>(target.stack().names());
@@ -104,7 +106,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
             .map(ComposeService::kind)
             .distinct()
             .count();
-    return kinds > 1 && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty();
+    return kinds > 1 && StackSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty();
   }
 
   /** Returns a target that can start before the decision: all its nodes serve clients. */
@@ -175,7 +177,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
       // The trial will not start, and will then have the logs that say why.
       return provisional(target);
     }
-    if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isEmpty()) {
+    if (StackSettings.given(target.settings(), ComposeSettings.NODES).isEmpty()) {
       List<ComposeService> testing = servicesWith(this::runsTests).toList();
       List<ComposeService> running =
           nodes.stream().filter(service -> !jobs.contains(service)).toList();

@@ -9,6 +9,7 @@ import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.Judge;
+import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.workload.settings.Setting;
@@ -63,7 +64,7 @@ public final class SimulatedStack {
       return ComposeSnapshot.of(
           files,
           Stream.of(ChosenImage.SETTING, UpgradableTarget.UPGRADE_TO)
-              .flatMap(image -> ComposeSettings.given(given, image).stream())
+              .flatMap(image -> StackSettings.given(given, image).stream())
               .toList());
     } catch (NotSimulatedException e) {
       String target =
@@ -94,7 +95,7 @@ public final class SimulatedStack {
   }
 
   private Optional<String> upgradeTo() {
-    return ComposeSettings.given(given, UpgradableTarget.UPGRADE_TO);
+    return StackSettings.given(given, UpgradableTarget.UPGRADE_TO);
   }
 
   private List<Replica> servingReplicas() {
@@ -154,7 +155,7 @@ public final class SimulatedStack {
   List<String> differences() {
     Function<Setting<String>, Stream<String>> changed =
         setting ->
-            ComposeSettings.given(given, setting)
+            StackSettings.given(given, setting)
                 .filter(then -> !then.equals(recorded.get(setting)))
                 .stream();
     return Stream.concat(

@@ -6,9 +6,8 @@ import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.report.secret.Secrets;
-import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +36,7 @@ record SuiteChoice(
           "the services %s all look like tests: choose one, as in --set tests=%s"
               .formatted(String.join(", ", found), found.get(0)));
     }
-    if (found.isEmpty() && ComposeSettings.given(given, ComposeSettings.WRITE).isPresent()) {
+    if (found.isEmpty() && StackSettings.given(given, StackSettings.WRITE).isPresent()) {
       return WRITES;
     }
     if (found.isEmpty() && healthChecks(stack.services().stream()).isEmpty()) {
@@ -137,51 +136,11 @@ record SuiteChoice(
                 stack.tests().stream()
                     .filter(name -> tests.filter(suite -> suite.runsIn(name)).isEmpty()))
             .toList();
-    Function<Setting<String>, Optional<TestSuite.Check>> command =
-        setting ->
-            ComposeSettings.given(given, setting)
-                .map(line -> command(setting.name(), line, stopped));
-    Optional<TestSuite.Check> write = command.apply(ComposeSettings.WRITE);
-    List<TestSuite.Check> lookUps =
-        Stream.of(ComposeSettings.LIST, ComposeSettings.READ)
-            .flatMap(each -> command.apply(each).stream())
-            .toList();
-    if (lookUps.size() != (write.isPresent() ? 1 : 0) || (tests.isEmpty() && write.isEmpty())) {
-      throw new IllegalArgumentException(
-          "to look for lost work, set write, and either list or read");
-    }
-    return tests
-        .orElseGet(
-            () ->
-                new TestSuite(
-                    List.of(write.orElseThrow()),
-                    Optional.empty(),
-                    false,
-                    "there are no tests, so the stack counts as recovered once it accepts items again"))
-        .with(
-            command.apply(ComposeSettings.SETUP),
-            write.map(
-                each ->
-                    new TestSuite.Items(
-                        each, lookUps.get(0), command.apply(ComposeSettings.LIST).isPresent())));
-  }
-
-  private TestSuite.Check command(String setting, String value, List<String> stopped) {
-    if (!HostAccess.isInService(value)) {
-      return new TestSuite.OnHost(
-          Optional.ofNullable(host.lines().get(setting))
-              .map(line -> List.of("sh", "-c", line))
-              .orElse(List.of()));
-    }
-    String[] parts = value.split(":", 2);
-    String name = stack.service(parts[0].strip(), setting).name();
-    if (parts[1].isBlank() || stopped.contains(name)) {
-      throw new IllegalArgumentException(
-          setting
-              + ": expected 'SERVICE: COMMAND' with a service that keeps running, found '%s'"
-                  .formatted(Secrets.masked(value)));
-    }
-    return new TestSuite.Command(name, List.of("sh", "-c", parts[1].strip()));
+    return StackSettings.withCommands(
+        tests,
+        given,
+        host,
+        (name, setting) -> !stopped.contains(stack.service(name, setting).name()));
   }
 
   private List<TestSuite.InService> healthChecks(Stream<ComposeService> services) {

@@ -3,9 +3,12 @@ package dev.ordeal.harness.environment.docker;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.stack.Stack;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -15,7 +18,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
  *
  * <p>This type is internal.
  */
-public final class StackCopies implements AutoCloseable {
+public final class StackCopies implements RealStack.Copies {
+  /** The tests on the host run one at a time, and Docker has addresses for about 30 networks. */
+  private static final int MOST_COPIES = 8;
+
+  /** The copies leave half of the free memory, since a service grows, and a third of the cores. */
+  private static final double SHARE_OF_MEMORY = 0.5;
+
+  private static final double SHARE_OF_CORES = 0.67;
+
+  /** How many times larger a stack may still become while it starts. */
+  private static final int GROWTH = 4;
+
   private boolean isAlone;
   private boolean lacksNames;
   private Optional<HostPorts> ports = Optional.empty();
@@ -29,17 +43,12 @@ public final class StackCopies implements AutoCloseable {
   /** How one more copy is launched. */
   record Launch(StackCopies copies, boolean onlyCreates) {}
 
-  /**
-   * Returns the environment of one more copy.
-   *
-   * @param onlyCreates whether its trial starts the containers, so as to interrupt their first
-   *     start
-   */
-  public Environment environment(boolean onlyCreates) {
+  @Override
+  public Environment environment(boolean onlyCreates, Duration startLimit) {
     return new DockerEnvironment(new Launch(this, onlyCreates));
   }
 
-  /** Has each later copy run alone, and returns whether that gives it names that earlier lacked. */
+  @Override
   public synchronized boolean runAlone() {
     boolean gainsNames = lacksNames;
     isAlone = true;
@@ -65,13 +74,39 @@ public final class StackCopies implements AutoCloseable {
     return ports.get();
   }
 
-  /** Returns whether a connection from this machine has outlasted a run of the tests. */
+  @Override
   public synchronized boolean keepsClients() {
     return ports.filter(HostPorts::keepsClients).isPresent();
   }
 
-  /** Measures the oldest copy that runs, which takes a few seconds. */
-  public StackSize size() throws IOException {
+  @Override
+  public RealStack.Fit fit(boolean isStarting) throws IOException {
+    StackSize size = size();
+    // A start also waits for its disk and its timers, so two fit on each core.
+    int starts = (isStarting ? 2 : 1) * size.engineCores();
+    if (size.bytes() == 0) {
+      return new RealStack.Fit(
+          1,
+          starts,
+          Optional.of("Docker does not say how much memory it needs; --threads sets the number"));
+    }
+    double byMemory = 1 + SHARE_OF_MEMORY * size.freeBytes() / size.bytes();
+    double byCores = SHARE_OF_CORES * size.engineCores() / size.cores();
+    int room =
+        (int) Math.min(MOST_COPIES, isStarting ? byMemory / GROWTH : Math.min(byMemory, byCores));
+    String words =
+        String.format(
+            Locale.ROOT,
+            "it is too large for a second: it uses %d MB with %d MB free, and %.1f of %d cores",
+            size.bytes() >> 20,
+            size.freeBytes() >> 20,
+            size.cores(),
+            size.engineCores());
+    return new RealStack.Fit(
+        Math.max(1, room), starts, Optional.of(words).filter(any -> room <= 1));
+  }
+
+  private StackSize size() throws IOException {
     return StackSize.of(
         launched.stream()
             .filter(copy -> !copy.running().isEmpty())

@@ -2,7 +2,6 @@ package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
-import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;
@@ -64,7 +63,7 @@ public final class RecoveryTally {
         && result.passedInFault()
         && !result.details().hadStandby()
         && result.items() == 0
-        && place.fault() == ServiceFault.OUTAGE
+        && place.fault().isOutage()
         && !place.service().hasPeers()) {
       return put(
           cell(

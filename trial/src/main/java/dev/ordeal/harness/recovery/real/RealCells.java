@@ -1,12 +1,12 @@
-package dev.ordeal.harness.recovery.docker;
+package dev.ordeal.harness.recovery.real;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.ServiceFault;
-import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Chooses what a search on Docker tries: the cells of its table in their order, and calls. */
-public final class DockerCells {
+/** Chooses what a search of real copies tries: the cells of its table in their order, and calls. */
+public final class RealCells {
   private static final Set<ServiceFault> SIMULATED =
       EnumSet.of(ServiceFault.POWER, ServiceFault.FULL_DISK);
   private static final Set<ServiceFault> OF_NETWORK =
@@ -46,42 +46,48 @@ public final class DockerCells {
           ServiceFault.KILL,
           ServiceFault.RESTART,
           ServiceFault.REPLACE,
-          ServiceFault.NEW_ADDRESS);
+          ServiceFault.NEW_ADDRESS,
+          ServiceFault.SCALE_DOWN,
+          ServiceFault.ROLLING_UPDATE,
+          ServiceFault.EVICTION,
+          ServiceFault.CONTAINER_KILL);
 
-  private DockerCells() {}
+  private RealCells() {}
 
   /**
    * Returns the cells of a shard: column by column, and first the services that most others need.
    */
   public static RecoveryTrials of(
-      ExplorationSpace space, ComposeTarget target, int shard, int shards, Consumer<String> notes) {
-    Stack stack = target.stack();
+      ExplorationSpace space, RealStack target, int shard, int shards, Consumer<String> notes) {
     RecoveryTrials all =
         RecoveryTrials.of(
                 target,
                 ServiceFault.needing(space.faults()).stream()
                     .filter(column -> isAsked(column, space.nemesis()))
                     .toList())
-            .without(cell -> obstacle(cell, target));
+            .without(cell -> ComposeTarget.of(target).flatMap(compose -> obstacle(cell, compose)));
     List<Cell> cells = new ArrayList<>(all.cells());
     if (cells.isEmpty() && !space.breaksCalls()) {
       throw new IllegalArgumentException(String.join("; ", all.leftOut()));
     }
     all.leftOut().forEach(notes);
+    ServiceFault upgrade = target.hasPods() ? ServiceFault.ROLLING_UPDATE : ServiceFault.REPLACE;
     if (!target.nextImages().isEmpty()
         && cells.stream()
             .noneMatch(
                 cell ->
-                    cell.fault() == ServiceFault.REPLACE
+                    cell.fault() == upgrade
                         && target.nextImages().containsKey(cell.service().name()))) {
       throw new IllegalArgumentException(
-          "upgrade-to needs the column replace for a service with that image: add action:restart to --nemesis");
+          "upgrade-to needs the column %s for a service with that image: add %s to --nemesis"
+              .formatted(upgrade.words(), upgrade.fault()));
     }
     target
         .nextImages()
         .forEach(
             (service, image) ->
-                notes.accept("replace gives %s the image %s".formatted(service, image)));
+                notes.accept(
+                    "%s gives %s the image %s".formatted(upgrade.words(), service, image)));
     if (cells.size() < shards && !cells.isEmpty()) {
       throw new IllegalArgumentException(
           "the table has %s, which is too few: choose more faults or services, or fewer shards"
@@ -89,7 +95,7 @@ public final class DockerCells {
     }
     cells.sort(
         Comparator.comparing(Cell::fault)
-            .thenComparing(cell -> -stack.needing(cell.service().name()).size()));
+            .thenComparing(cell -> -target.dependents(cell.service().name())));
     // Otherwise a shard could have only a service that the tests do not use.
     int rows = (int) cells.stream().map(Cell::service).distinct().count();
     int shift = rows % shards == 0 ? 1 : 0;
@@ -135,8 +141,8 @@ public final class DockerCells {
    * @param hasTimeLimit whether the cells that a pass needs must come before all others
    */
   public static List<Cell> inOrder(
-      RecoveryTrials trials, Stack stack, long most, boolean hasTimeLimit) {
-    Predicate<Cell> isUnneeded = cell -> stack.needing(cell.service().name()).isEmpty();
+      RecoveryTrials trials, RealStack stack, long most, boolean hasTimeLimit) {
+    Predicate<Cell> isUnneeded = cell -> stack.dependents(cell.service().name()) == 0;
     Predicate<Cell> canWait =
         cell ->
             !isMain(cell.fault())
@@ -158,7 +164,7 @@ public final class DockerCells {
    * learns the calls by itself, so a fault's shard must not depend on the others.
    */
   public static Optional<UnaryOperator<List<BreakCall>>> calls(
-      ExplorationSpace space, ComposeTarget target, int shard, int shards, long most) {
+      ExplorationSpace space, RealStack target, int shard, int shards, long most) {
     List<String> faulted = faulted(target);
     List<String> callers =
         ServicesTarget.servicesOf(target).stream().map(ServicesTarget.Service::name).toList();
@@ -179,7 +185,7 @@ public final class DockerCells {
   }
 
   /** Returns the services that get faults. */
-  public static List<String> faulted(ComposeTarget target) {
+  public static List<String> faulted(RealStack target) {
     return ServicesTarget.servicesOf(target).stream()
         .filter(each -> ServicesTarget.getsFaults(target, each))
         .map(ServicesTarget.Service::name)

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.docker;
+package dev.ordeal.harness.recovery.real;
 
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Observation;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.search;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.recovery.docker.DockerTrial;
+import dev.ordeal.harness.recovery.real.RealTrial;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
@@ -27,17 +27,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lists the failed cells of a search on Docker. A known scenario does not run there by itself,
+ * Lists the failed cells of a search of real copies. A known scenario does not run there by itself,
  * since its cell does.
  */
-final class DockerFailures {
+final class RealFailures {
   private final SearchPlan plan;
 
   private final FailureList list = new FailureList();
   private final Map<Path, Signature> known = new LinkedHashMap<>();
   private final Set<Path> seen = new HashSet<>();
 
-  DockerFailures(SearchPlan plan) throws IOException {
+  RealFailures(SearchPlan plan) throws IOException {
     this.plan = plan;
 
     for (Path file :
@@ -46,7 +46,7 @@ final class DockerFailures {
             : List.<Path>of()) {
       try {
         Scenario scenario =
-            DockerTrial.read(
+            RealTrial.read(
                 ScenarioSource.read(file, Optional.empty()), plan.registry(), HostAccess.NONE);
         known.put(
             file,

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.docker;
+package dev.ordeal.harness.recovery.real;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.Trial;
@@ -6,10 +6,10 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.ErrorLines;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.ShutdownHook;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.docker.StackCopies;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryListener;
@@ -41,11 +41,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One start of a stack on Docker, in which it takes the steps of a scenario. Its own tests judge
- * it.
- */
-public final class DockerTrial extends ForwardingListener implements Walk, TrialListener {
+/** One real start of a stack, in which it takes the steps of a scenario. Its own tests judge it. */
+public final class RealTrial extends ForwardingListener implements Walk, TrialListener {
   /** The file of a run with the output of the tests that its verdict quotes. */
   static final String TESTS_LOG = "tests.log";
 
@@ -70,7 +67,7 @@ public final class DockerTrial extends ForwardingListener implements Walk, Trial
   /**
    * How a trial ended.
    *
-   * @param run empty if Compose could not start the stack
+   * @param run empty if the stack has not started
    */
   public record Ended(RecoveryResult result, boolean tookEffect, Optional<TrialResult> run) {
     public Optional<Failure> failure() {
@@ -80,7 +77,7 @@ public final class DockerTrial extends ForwardingListener implements Walk, Trial
 
   private final Scenario scenario;
   private final Guide guide;
-  private final StackCopies copies;
+  private final RealStack.Copies copies;
   private final List<RecoveryResult> results = new ArrayList<>();
 
   private Optional<Path> directory = Optional.empty();
@@ -90,7 +87,7 @@ public final class DockerTrial extends ForwardingListener implements Walk, Trial
   private volatile boolean isJvmEnding;
   private volatile boolean isLaunching = true;
 
-  private DockerTrial(Scenario scenario, Guide guide, StackCopies copies) {
+  private RealTrial(Scenario scenario, Guide guide, RealStack.Copies copies) {
     super(guide.listener());
     this.copies = copies;
     this.scenario = scenario;
@@ -107,22 +104,22 @@ public final class DockerTrial extends ForwardingListener implements Walk, Trial
       throw new IllegalArgumentException(
           "this needs the steps of a Compose file that its ordinary tests judge");
     }
-    return scenario.with(
-        scenario.plan().with(ComposeTarget.onDocker(target.settings().changes(), host)));
+    return scenario.with(scenario.plan().with(RealStack.of(target).orElseThrow().with(host)));
   }
 
   /**
-   * Runs a scenario whose target was made for Docker.
+   * Runs a scenario whose target was made to run really.
    *
    * @throws TrialException if it is refused or interrupted, or the harness fails
    */
   public static Ended run(Scenario scenario, Guide guide) throws TrialException, IOException {
-    try (StackCopies copies = new StackCopies(/* isAlone= */ true)) {
+    try (RealStack.Copies copies =
+        RealStack.of(scenario.plan().target()).orElseThrow().copies(/* isAlone= */ true)) {
       return run(scenario, guide, copies);
     }
   }
 
-  static Ended run(Scenario scenario, Guide guide, StackCopies copies)
+  static Ended run(Scenario scenario, Guide guide, RealStack.Copies copies)
       throws TrialException, IOException {
     TestSuite.of(scenario.plan().target())
         .flatMap(suite -> suite.unnamed().or(suite::missingProgram))
@@ -130,7 +127,7 @@ public final class DockerTrial extends ForwardingListener implements Walk, Trial
             why -> {
               throw new IllegalArgumentException(why);
             });
-    DockerTrial trial = new DockerTrial(scenario, guide, copies);
+    RealTrial trial = new RealTrial(scenario, guide, copies);
     try (ShutdownHook hook = new ShutdownHook(trial::stopLaunch)) {
       hook.install();
       return trial.run();
@@ -156,7 +153,10 @@ public final class DockerTrial extends ForwardingListener implements Walk, Trial
         scenario
             .plan()
             .change()
-            .on(copies.environment(interruptsStart()))
+            .on(
+                copies.environment(
+                    interruptsStart(),
+                    scenario.plan().workload().settings().get(CommandWorkload.SETUP_LIMIT)))
             .nemesis(nemesis())
             .plan();
     Optional<String> refusal = TrialLifecycle.refusal(plan, listed);

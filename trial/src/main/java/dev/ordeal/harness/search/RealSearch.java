@@ -3,9 +3,7 @@ package dev.ordeal.harness.search;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.docker.ComposeFile;
-import dev.ordeal.harness.environment.docker.StackCopies;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
@@ -14,8 +12,8 @@ import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.TrafficNote;
-import dev.ordeal.harness.recovery.docker.DockerCells;
-import dev.ordeal.harness.recovery.docker.DockerPlace;
+import dev.ordeal.harness.recovery.real.RealCells;
+import dev.ordeal.harness.recovery.real.RealPlace;
 import dev.ordeal.harness.recovery.table.Job;
 import dev.ordeal.harness.recovery.table.RecoveryTally;
 import dev.ordeal.harness.recovery.table.Report;
@@ -51,20 +49,23 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Fills a recovery table on Docker, and keeps its page and its failures up to date. */
-final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
+/**
+ * Fills a recovery table with real copies of a stack, and keeps its page and its failures up to
+ * date.
+ */
+final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   private record Settled(Cell cell, RecoveryResult result, boolean tookEffect) {}
 
   private final SearchPlan plan;
   private final SearchProgress progress;
   private final Deadline end;
   private final RunDirectory directory;
-  private final DockerFailures failures;
+  private final RealFailures failures;
   private final WarningList warnings;
   private final long startNanos = System.nanoTime();
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<Settled> settled = new ArrayList<>();
-  private final StackCopies copies;
+  private final RealStack.Copies copies;
   private OptionalInt room;
   private WorkloadPlan workload;
 
@@ -72,13 +73,13 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   private final List<TrafficNote> traffic = new ArrayList<>();
 
   private final Set<String> trafficNotes = new HashSet<>();
-  private ComposeTarget target;
+  private RealStack target;
   private RecoveryTrials trials;
   private RecoveryTally tally;
   private TablePlanner planner;
-  private DockerPlace place;
+  private RealPlace place;
 
-  DockerSearch(SearchPlan plan, SearchProgress progress, BooleanSupplier interrupted)
+  RealSearch(SearchPlan plan, SearchProgress progress, BooleanSupplier interrupted)
       throws IOException {
     this.plan = plan;
     this.progress = progress;
@@ -88,19 +89,19 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
                 ? Durations.LONGEST
                 : plan.bounds().time(),
             interrupted);
-    target = plan.stack().orElseThrow();
+    target = RealStack.of(plan.space().target()).orElseThrow();
     room = plan.copies();
     workload = plan.space().workload();
-    DockerPlace.obstacle(target)
+    RealPlace.obstacle(target)
         .filter(any -> !isAlone())
         .ifPresent(
             why -> {
-              notes.add(DockerPlace.oneCopy(why));
+              notes.add(RealPlace.oneCopy(why));
               room = OptionalInt.of(1);
             });
-    copies = new StackCopies(isAlone());
+    copies = target.copies(isAlone());
     begin();
-    failures = new DockerFailures(plan);
+    failures = new RealFailures(plan);
     directory = plan.createDirectory();
     warnings = new WarningList(plan, directory, progress);
   }
@@ -112,25 +113,23 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   /** Begins the table, or begins it again. Only the failures that were confirmed stay. */
   private void begin() {
     traffic.clear();
-    trials = DockerCells.of(plan.space(), target, plan.shard(), plan.step(), notes::add);
+    trials = RealCells.of(plan.space(), target, plan.shard(), plan.step(), notes::add);
     tally = new RecoveryTally(trials);
     settled.removeIf(
         each -> !each.result().outcome().isFailure() || !trials.cells().contains(each.cell()));
     settled.forEach(this::count);
     List<Cell> cells =
-        new ArrayList<>(
-            DockerCells.inOrder(trials, target.stack(), plan.bounds().seeds(), hasTimeLimit()));
+        new ArrayList<>(RealCells.inOrder(trials, target, plan.bounds().seeds(), hasTimeLimit()));
     settled.forEach(each -> cells.remove(each.cell()));
     planner =
         new TablePlanner(
             trials,
             cells,
             plan.space().workload().settings().get(CommandWorkload.RECOVERY_LIMIT),
-            DockerCells.calls(
-                plan.space(), target, plan.shard(), plan.step(), plan.bounds().seeds()),
+            RealCells.calls(plan.space(), target, plan.shard(), plan.step(), plan.bounds().seeds()),
             this);
     place =
-        new DockerPlace(
+        new RealPlace(
             Trial.named("table")
                 .target(target)
                 .on(new SimEnvironment())
@@ -145,13 +144,14 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   }
 
   ClusterSearch.Result run() throws TrialException, IOException {
-    notes.addAll(ComposeFile.parse(target.files()).notes());
+    notes.addAll(target.changes());
     notes.forEach(note -> progress.say("note: " + note));
     notes.add(target.suite().orElseThrow().note());
     progress.say(target.suite().orElseThrow().note());
     progress.say(
-        "starting %s on Docker; faults hit %s"
-            .formatted(target.files(), String.join(", ", DockerCells.faulted(target))));
+        "starting %s on %s; faults hit %s"
+            .formatted(
+                target.files(), target.place(), String.join(", ", RealCells.faulted(target))));
     save(false, List.of());
     try (copies) {
       Optional<TableRun.Unfit> unfit;
@@ -188,7 +188,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
    * the cause.
    */
   private boolean beginsAgain(TableRun.Unfit unfit) {
-    Optional<ComposeTarget> withJobs =
+    Optional<? extends RealStack> withJobs =
         target.withNewJobs(unfit.result().details().jobs(), this::note);
     Optional<TrafficMode> milder =
         traffic.stream()
@@ -245,7 +245,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
   private void useOneCopy(String why) {
     useTraffic(plan.space().workload());
     room = OptionalInt.of(1);
-    note(DockerPlace.oneCopy(why));
+    note(RealPlace.oneCopy(why));
   }
 
   private void count(TableRun.Unfit unfit) {
@@ -278,7 +278,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
               .formatted(
                   cell.name(),
                   Shell.ordeal("replay", trial.run().orElseThrow().run().path()),
-                  ComposeTarget.hostOf(target).orElseThrow().storedOptions()));
+                  target.host().orElseThrow().storedOptions()));
     }
     settled.add(new Settled(cell, result, trial.tookEffect()));
     count(settled.get(settled.size() - 1)).ifPresent(progress::filled);
@@ -385,7 +385,7 @@ final class DockerSearch implements TablePlanner.Listener, TableRun.Host {
                     .flatMap(Collection::stream)
                     .toList(),
                 RecoveryCell.merged(tally.table().cells(), planner.suspicions()),
-                plan.subject() + " on Docker",
+                plan.subject() + " on " + target.place(),
                 List.of(),
                 List.of(),
                 tally.failedStart().orElse(""),

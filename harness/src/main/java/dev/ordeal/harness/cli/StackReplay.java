@@ -2,8 +2,9 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.explore.Heartbeat;
-import dev.ordeal.harness.recovery.docker.DockerTrial;
+import dev.ordeal.harness.recovery.real.RealTrial;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
@@ -22,9 +23,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * {@code replay} and {@code recheck} of a stack's scenario, on Docker and without the simulator.
+ * {@code replay} and {@code recheck} of a stack's scenario, on Docker or Kubernetes, and without
+ * the simulator.
  */
-record DockerReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean json) {
+record StackReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean json) {
   /** Each takes minutes. */
   static final int RECHECKS = 3;
 
@@ -46,8 +48,15 @@ record DockerReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean
       SettingsOption settings,
       Path store)
       throws ScenarioException {
+    boolean isOfPods = ScenarioSource.isOfPods(text);
+    if (isOfPods != host.flatMap(HostAccess::context).isPresent()) {
+      throw new IllegalArgumentException(
+          isOfPods
+              ? "it was recorded on Kubernetes, and a scenario chooses no cluster: add --context NAME"
+              : "it is not a scenario of Kubernetes: leave out --context");
+    }
     Scenario read =
-        DockerTrial.read(
+        RealTrial.read(
             text,
             registry,
             host.orElseThrow(
@@ -57,11 +66,15 @@ record DockerReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean
     return read.with(settings.apply(read.plan().change().store(store)).plan());
   }
 
-  private DockerTrial.Ended run(Scenario steps) throws TrialException, IOException {
+  String place() {
+    return RealStack.of(scenario.plan().target()).orElseThrow().place();
+  }
+
+  private RealTrial.Ended run(Scenario steps) throws TrialException, IOException {
     try (Heartbeat heartbeat = Heartbeat.start("still starting the stack", err::println)) {
-      return DockerTrial.run(
+      return RealTrial.run(
           steps,
-          new DockerTrial.Guide() {
+          new RealTrial.Guide() {
             @Override
             public void say(String words) {
               err.println(words);
@@ -76,7 +89,7 @@ record DockerReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean
   }
 
   int replay() throws TrialException, IOException {
-    DockerTrial.Ended ended = run(scenario);
+    RealTrial.Ended ended = run(scenario);
     TrialResult result =
         ended.run().orElseThrow(() -> new CommandFailure(ExitCode.UNKNOWN, ended.result().words()));
     TrialSummary summary = TrialSummary.of(result.plan(), result);
@@ -94,7 +107,7 @@ record DockerReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean
                     scenario.steps().stream().filter(step -> !step.equals(last)), Stream.of(last))
                 .toList());
     for (int count = 1; ; count++) {
-      DockerTrial.Ended ended = run(checked);
+      RealTrial.Ended ended = run(checked);
       if (ended.failure().isPresent()) {
         boolean isSame =
             scenario
@@ -115,13 +128,17 @@ record DockerReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean
             ended);
         return ExitCode.UNKNOWN;
       } else if (count == runs) {
-        print(Recheck.Answer.FIXED, count, "0 of " + runs + " runs on Docker fail now", ended);
+        print(
+            Recheck.Answer.FIXED,
+            count,
+            "0 of %s runs on %s fail now".formatted(runs, place()),
+            ended);
         return ExitCode.VALID;
       }
     }
   }
 
-  private void print(Recheck.Answer answer, int runs, String words, DockerTrial.Ended last) {
+  private void print(Recheck.Answer answer, int runs, String words, RealTrial.Ended last) {
     Optional<String> report = last.run().map(result -> result.run().report().toString());
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("answer", answer.word());

@@ -1,11 +1,9 @@
-package dev.ordeal.harness.recovery.docker;
+package dev.ordeal.harness.recovery.real;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.docker.StackCopies;
-import dev.ordeal.harness.environment.docker.StackSize;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.Observation;
@@ -33,31 +31,20 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Runs each copy of a stack as one stored {@link DockerTrial}.
+ * Runs each copy of a stack as one stored {@link RealTrial}.
  *
  * @param asked the number of copies, if it is not to follow from the machine
  */
-public record DockerPlace(
-    TrialPlan plan, RecoveryTrials trials, StackCopies copies, OptionalInt asked) implements Place {
-  /** The tests on the host run one at a time, and Docker has addresses for about 30 networks. */
-  private static final int MOST_COPIES = 8;
-
-  /** The copies leave half of the free memory, since a service grows, and a third of the cores. */
-  private static final double SHARE_OF_MEMORY = 0.5;
-
-  private static final double SHARE_OF_CORES = 0.67;
-
-  /** How many times larger a stack may still become while it starts. */
-  private static final int GROWTH = 4;
-
+public record RealPlace(
+    TrialPlan plan, RecoveryTrials trials, RealStack.Copies copies, OptionalInt asked)
+    implements Place {
   /** Says why a stack can have only one copy at a time, whatever the machine. */
-  public static Optional<String> obstacle(ComposeTarget stack) {
-    if (ComposeTarget.hostOf(stack).flatMap(HostAccess::shared).isPresent()) {
+  public static Optional<String> obstacle(RealStack stack) {
+    if (stack.host().flatMap(HostAccess::shared).isPresent()) {
       return Optional.of("several would all use what --share names");
     }
     return stack
@@ -79,19 +66,13 @@ public record DockerPlace(
     if (asked.equals(OptionalInt.of(1))) {
       return 1;
     }
-    StackSize size = copies.size();
-    int fitting = size.bytes() == 0 ? 1 : (int) Math.min(MOST_COPIES, byMemory(size) / GROWTH);
-    // A start also waits for its disk and its timers, so two fit on each core.
-    return Math.min(asked.orElse(Math.max(1, fitting)), 2 * size.engineCores());
+    RealStack.Fit fit = copies.fit(/* isStarting= */ true);
+    return Math.min(asked.orElse(fit.copies()), fit.starts());
   }
 
   @Override
   public Duration startLimit() {
     return plan.workload().settings().get(CommandWorkload.SETUP_LIMIT);
-  }
-
-  private static double byMemory(StackSize size) {
-    return 1 + SHARE_OF_MEMORY * size.freeBytes() / size.bytes();
   }
 
   @Override
@@ -106,22 +87,10 @@ public record DockerPlace(
       return new Room(
           asked.getAsInt(), Runtime.getRuntime().availableProcessors(), Optional.empty());
     }
-    StackSize size = copies.size();
-    if (size.bytes() == 0) {
-      return one("Docker does not say how much memory it needs; --threads sets the number");
-    }
-    double byCores = SHARE_OF_CORES * size.engineCores() / size.cores();
-    int room = (int) Math.min(MOST_COPIES, Math.min(byMemory(size), byCores));
-    return room > 1
-        ? new Room(room, size.engineCores(), Optional.empty())
-        : one(
-            String.format(
-                Locale.ROOT,
-                "it is too large for a second: it uses %d MB with %d MB free, and %.1f of %d cores",
-                size.bytes() >> 20,
-                size.freeBytes() >> 20,
-                size.cores(),
-                size.engineCores()));
+    RealStack.Fit fit = copies.fit(/* isStarting= */ false);
+    return fit.obstacle()
+        .map(RealPlace::one)
+        .orElse(new Room(fit.copies(), fit.starts(), Optional.empty()));
   }
 
   private static Room one(String why) {
@@ -160,7 +129,7 @@ public record DockerPlace(
                 trials.ofRunningStack().isEmpty()
                     ? List.of(new WalkStep.AwaitSuite())
                     : trials.inTurn(trials.ofRunningStack()));
-    DockerTrial.Ended ended = DockerTrial.run(scenario(all), copy, copies);
+    RealTrial.Ended ended = RealTrial.run(scenario(all), copy, copies);
     if (ended.run().isPresent() && !copy.taken.isEmpty()) {
       RunDirectory run = ended.run().get().run();
       run.write(
@@ -179,7 +148,7 @@ public record DockerPlace(
   }
 
   /** Turns the jobs of a copy into the steps of its trial. */
-  private static final class Copy extends ForwardingListener implements DockerTrial.Guide {
+  private static final class Copy extends ForwardingListener implements RealTrial.Guide {
     private final Work work;
     private final Deque<WalkStep> rest = new ArrayDeque<>();
     private final List<WalkStep> taken = new ArrayList<>();

@@ -1,0 +1,44 @@
+package dev.ordeal.harness.environment.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.report.secret.Secrets;
+
+/**
+ * An event of Kubernetes. It stands for all its repetitions.
+ *
+ * @param object the name of what it is about
+ * @param part the container that it is about, as in {@code spec.containers{web}}
+ * @param time of its last repetition by the cluster's clock, which sorts as a text
+ */
+record Event(
+    String uid,
+    String object,
+    String objectUid,
+    String part,
+    String reason,
+    String message,
+    boolean isWarning,
+    int count,
+    String time) {
+  static Event of(JsonNode json) {
+    return new Event(
+        json.at("/metadata/uid").asText(),
+        json.at("/involvedObject/name").asText(),
+        json.at("/involvedObject/uid").asText(),
+        json.at("/involvedObject/fieldPath").asText(),
+        json.path("reason").asText(),
+        json.path("message").asText(),
+        json.path("type").asText().equals("Warning"),
+        json.path("count").asInt(1),
+        json.path("lastTimestamp").asText(json.at("/metadata/creationTimestamp").asText()));
+  }
+
+  boolean isAbout(Pod pod, String container) {
+    return objectUid.equals(pod.uid()) && part.equals("spec.containers{" + container + "}");
+  }
+
+  String words() {
+    return Secrets.masked(
+        "%s: %s: %s".formatted(object, reason, message.strip().replaceAll("\\s+", " ")));
+  }
+}

@@ -1,0 +1,151 @@
+package dev.ordeal.harness.environment.kubernetes;
+
+import dev.ordeal.harness.environment.ClusterPlan;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.harness.environment.local.HostProcess;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.nemesis.Capability;
+import dev.ordeal.workload.settings.Nearest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The copies of a stack in the cluster of one context. */
+final class KubernetesCopies implements RealStack.Copies {
+  /** The cluster's room is unknown. If a further copy is not scheduled, the search does without. */
+  private static final int COPIES = 4;
+
+  private static final int STARTS = 2;
+
+  private final KubernetesTarget target;
+  private final String context;
+  private Optional<LocalPorts> ports = Optional.empty();
+
+  KubernetesCopies(KubernetesTarget target, String context) {
+    this.target = target;
+    this.context = context;
+  }
+
+  /** Checks the context and the user's rights once, and then takes the ports. */
+  private synchronized LocalPorts prepare() throws EnvironmentException {
+    if (ports.isEmpty()) {
+      try {
+        checkContext();
+        HostProcess.removeLeftovers();
+        ports = Optional.of(new LocalPorts(target.servicePorts()));
+      } catch (ClusterException | IOException e) {
+        throw new EnvironmentException(e.getMessage(), e);
+      }
+    }
+    return ports.get();
+  }
+
+  private void checkContext() throws EnvironmentException {
+    List<String> known =
+        Tool.run(List.of("kubectl", "config", "get-contexts", "--output=name"), "")
+            .orThrow("read the kubeconfig")
+            .lines()
+            .toList();
+    if (!known.contains(context)) {
+      throw EnvironmentException.refusal(
+          "--context: "
+              + (known.isEmpty()
+                  ? "kubectl knows no context: set KUBECONFIG"
+                  : Nearest.unknown("context", context, known)));
+    }
+    Kubectl kubectl = Namespace.fresh(context).kubectl();
+    kubectl
+        .run("get", "--raw", "/version", "--request-timeout=15s")
+        .orThrow("reach the cluster of " + context);
+    for (String verb : List.of("create", "list", "delete")) {
+      if (!kubectl.run("auth", "can-i", verb, "namespaces").isOk()) {
+        throw EnvironmentException.refusal(
+            "the user of %s may not %s namespaces: Ordeal needs create, list and delete for them, and the role edit in them"
+                .formatted(context, verb));
+      }
+    }
+  }
+
+  @Override
+  public Environment environment(boolean onlyCreates, Duration startLimit) {
+    return new Environment() {
+      @Override
+      public String name() {
+        return KubernetesSettings.FILES.name();
+      }
+
+      @Override
+      public Set<Capability> capabilities() {
+        return WorkloadCluster.CAPABILITIES;
+      }
+
+      @Override
+      public void check(Target same) throws EnvironmentException {
+        prepare();
+      }
+
+      @Override
+      public Deployment launch(Target same, ClusterPlan plan) throws EnvironmentException {
+        return launch(same, plan, LaunchProgress.NONE);
+      }
+
+      @Override
+      public Deployment launch(Target same, ClusterPlan plan, LaunchProgress progress)
+          throws EnvironmentException {
+        return start(new KubernetesDeployment(target, context, startLimit, prepare()), progress);
+      }
+
+      @Override
+      public List<Leftover> leftovers() throws EnvironmentException {
+        try {
+          return Namespace.leftovers(context);
+        } catch (ClusterException e) {
+          throw new EnvironmentException(e.getMessage(), e);
+        }
+      }
+    };
+  }
+
+  private static Deployment start(KubernetesDeployment copy, LaunchProgress progress)
+      throws EnvironmentException {
+    boolean hasStarted = false;
+    try {
+      copy.launch(progress);
+      hasStarted = true;
+      return copy;
+    } catch (ClusterException | IOException e) {
+      throw new EnvironmentException(e.getMessage(), e);
+    } finally {
+      if (!hasStarted) {
+        copy.close();
+      }
+    }
+  }
+
+  @Override
+  public boolean runAlone() {
+    return false;
+  }
+
+  @Override
+  public synchronized boolean keepsClients() {
+    return ports.filter(LocalPorts::keepsClients).isPresent();
+  }
+
+  @Override
+  public RealStack.Fit fit(boolean isStarting) {
+    return new RealStack.Fit(isStarting ? 1 : COPIES, STARTS, Optional.empty());
+  }
+
+  @Override
+  public synchronized void close() {
+    ports.ifPresent(LocalPorts::close);
+  }
+}

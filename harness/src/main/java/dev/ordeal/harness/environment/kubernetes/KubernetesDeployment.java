@@ -1,0 +1,331 @@
+package dev.ordeal.harness.environment.kubernetes;
+
+import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.harness.environment.Pods;
+import dev.ordeal.harness.environment.RealTimeLoop;
+import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.local.HostProcess;
+import dev.ordeal.harness.target.PodFault;
+import dev.ordeal.nemesis.Cluster;
+import dev.ordeal.nemesis.Evidence.Effect;
+import dev.ordeal.workload.Client;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One copy of a stack, from the creation of its namespace to its removal. */
+final class KubernetesDeployment implements Deployment, Containers, Pods {
+  private static final Pattern TIMED = Pattern.compile("(?s)(\\d{4}-\\S+Z) (.*)");
+
+  private final KubernetesTarget target;
+  private final LocalPorts ports;
+  private final Namespace namespace;
+  private final Kubectl kubectl;
+  private final PodWaits waits;
+  private final Restarts restarts;
+  private final Findings findings;
+  private final PodLogs logs;
+  private final PodFaults faults;
+  private final RealTimeLoop loop = new RealTimeLoop();
+  private final List<Container> containers = new ArrayList<>();
+  private final List<HostProcess> commands = new CopyOnWriteArrayList<>();
+  private final Map<String, String> variables = new TreeMap<>();
+  private Optional<WorkDirectory> directory = Optional.empty();
+  private Optional<Relay> relay = Optional.empty();
+  private Optional<ServiceRoutes> routes = Optional.empty();
+  private volatile Optional<String> failure = Optional.empty();
+  private long installedNanos;
+
+  KubernetesDeployment(
+      KubernetesTarget target, String context, Duration startLimit, LocalPorts ports) {
+    this.target = target;
+    this.ports = ports;
+    namespace = Namespace.fresh(context);
+    kubectl = namespace.kubectl();
+    waits = new PodWaits(kubectl, startLimit);
+    restarts = new Restarts(kubectl, target.workloads());
+    findings = new Findings(kubectl, restarts);
+    logs = new PodLogs(kubectl);
+    faults = new PodFaults(target, kubectl, waits, restarts, findings, logs);
+  }
+
+  /** Creates the copy, and waits until it serves. The caller closes it if that fails. */
+  void launch(LaunchProgress progress) throws IOException, EnvironmentException {
+    List<Manifest> all = target.objectsFor(namespace.name());
+    directory = Optional.of(WorkDirectory.create("kubernetes", HarnessId.own()));
+    Path own =
+        Files.writeString(directory.get().path().resolve("kubeconfig"), namespace.kubeconfig());
+    String users =
+        Optional.ofNullable(System.getenv("KUBECONFIG"))
+            .filter(files -> !files.isEmpty())
+            .orElse(
+                Path.of(Objects.toString(System.getenv("HOME"), ""), ".kube", "config").toString());
+    variables.put("KUBECONFIG", own + File.pathSeparator + users);
+    variables.put("HELM_NAMESPACE", namespace.name());
+    namespace.create();
+    try {
+      relay = Optional.of(Relay.start(kubectl, waits, target.relayImage(), progress));
+      installedNanos = System.nanoTime();
+      new Installation(kubectl, waits, progress)
+          .install(all.stream().filter(each -> !target.isTest(each)).toList());
+    } catch (ClusterException e) {
+      throw EnvironmentException.neverReady(e.getMessage());
+    }
+    routes = Optional.of(new ServiceRoutes(kubectl, relay.get(), target.servicePorts()));
+    for (Workload each : target.workloads()) {
+      List<String> exec =
+          List.of("exec", each.reference(), "--container=" + each.mainContainer(), "--");
+      containers.add(
+          new Runner(
+              each.name(),
+              Optional.of(each.node()),
+              words ->
+                  start(kubectl.command(Stream.concat(exec.stream(), words.stream()).toList()))));
+    }
+    all.stream()
+        .filter(target::isTest)
+        .forEach(
+            each ->
+                containers.add(
+                    new Runner(
+                        each.name(), Optional.empty(), none -> new TestPod(kubectl, waits, each))));
+  }
+
+  /** Runs commands in a workload, or a Job's own command. */
+  private record Runner(
+      String service, Optional<String> node, Function<List<String>, Execution> starter)
+      implements Container {
+    @Override
+    public Execution run(List<String> command) {
+      return starter.apply(command);
+    }
+  }
+
+  private Execution start(List<String> command) {
+    try {
+      Path output =
+          directory.orElseThrow().path().resolve(namespace.name() + "-run-" + commands.size());
+      HostProcess process = new HostProcess(command, variables, output, () -> {});
+      commands.add(process);
+      return process;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public Execution runOnHost(List<String> command) {
+    ports.leadTo(routes.orElseThrow());
+    return start(command);
+  }
+
+  @Override
+  public TrialLoop loop() {
+    return loop;
+  }
+
+  @Override
+  public List<Container> containers() {
+    return containers;
+  }
+
+  private Optional<Workload> named(String service) {
+    return target.workloads().stream().filter(each -> each.name().equals(service)).findFirst();
+  }
+
+  @Override
+  public List<Status> statuses() {
+    List<Pod> pods = kubectl.pods();
+    restarts.look(pods);
+    long upNanos = System.nanoTime() - installedNanos;
+    List<Status> all = new ArrayList<>();
+    for (Container each : containers) {
+      Optional<Workload> workload = each.node().map(target::workloadOf);
+      Optional<Integer> crash =
+          workload.flatMap(own -> restarts.pendingCrash(pods.stream().filter(own::owns).toList()));
+      all.add(
+          new Status(
+              each.service(),
+              crash.isPresent() ? Life.RESTARTING : Life.RUNNING,
+              upNanos,
+              crash.orElse(0),
+              workload.map(restarts::crashes).orElse(List.of()),
+              workload.filter(own -> isAlive(own, pods)).isPresent()));
+    }
+    return all;
+  }
+
+  /** Returns whether a workload has a liveness probe, which has left all its containers running. */
+  private static boolean isAlive(Workload workload, List<Pod> pods) {
+    return workload.manifest().containers().stream().anyMatch(each -> each.has("livenessProbe"))
+        && pods.stream()
+            .filter(workload::owns)
+            .flatMap(pod -> pod.containers().stream())
+            .allMatch(each -> each.isRunning() && each.restarts() == 0);
+  }
+
+  @Override
+  public CallTaps taps(Optional<String> tests) {
+    return routes.orElseThrow();
+  }
+
+  @Override
+  public RequestSender sender(Set<String> services) {
+    return routes.orElseThrow();
+  }
+
+  @Override
+  public void killForGood(String service) {
+    named(service).ifPresent(faults::scaleDown);
+  }
+
+  /** Tests that enter a pod find none, and so fail as they should. */
+  @Override
+  public void leaveIdle(List<String> services) {}
+
+  @Override
+  public List<LogEntry> log(String service) {
+    Instant zero = Instant.now().minusNanos(loop.now());
+    return named(service).stream()
+        .flatMap(workload -> logs.read(workload).lines())
+        .map(TIMED::matcher)
+        .filter(Matcher::matches)
+        .map(
+            line ->
+                new LogEntry(
+                    Duration.between(zero, Instant.parse(line.group(1))).toNanos(), line.group(2)))
+        .sorted(Comparator.comparing(LogEntry::nanos))
+        .toList();
+  }
+
+  @Override
+  public void collectLogs(Path folder) throws IOException {
+    List<Event> events = kubectl.events();
+    for (Workload each : target.workloads()) {
+      Path own = Files.createDirectories(folder.resolve(each.node()));
+      Files.writeString(own.resolve(NODE_LOG), logs.read(each));
+      Files.write(
+          own.resolve("events.log"),
+          events.stream()
+              .filter(event -> each.hasPodNamed(event.object()))
+              .map(event -> event.time() + " " + event.words())
+              .toList());
+    }
+  }
+
+  /** Ends the trial without a verdict if the cluster fails, and so never completes the work. */
+  private CompletionStage<Effect> inBackground(Supplier<Effect> work) {
+    CompletableFuture<Effect> effect = new CompletableFuture<>();
+    Tool.THREADS.execute(
+        () -> {
+          try {
+            effect.complete(work.get());
+          } catch (ClusterException e) {
+            failure = Optional.of(e.getMessage());
+          } catch (RuntimeException e) {
+            effect.completeExceptionally(e);
+          }
+        });
+    return effect;
+  }
+
+  @Override
+  public CompletionStage<Effect> inject(PodFault fault, String node) {
+    return inBackground(() -> faults.inject(fault, target.workloadOf(node)));
+  }
+
+  @Override
+  public CompletionStage<Effect> restore(String node) {
+    return inBackground(() -> faults.restore(target.workloadOf(node)));
+  }
+
+  /** The errors of a database's clients at its failover are expected, as on Docker. */
+  @Override
+  public boolean shouldKeepServing(PodFault fault, String node) {
+    Workload workload = target.workloadOf(node);
+    boolean hasSpare =
+        switch (fault) {
+          case EVICT -> workload.replicas() > 1;
+          case ROLL_OUT -> workload.rollsWithoutGap();
+          case KILL_CONTAINER, SCALE_DOWN -> false;
+        };
+    return hasSpare
+        && (target.getsRequests(workload) || (workload.isDeployment() && workload.replicas() > 1));
+  }
+
+  @Override
+  public Observations takeObservations() {
+    return findings.take();
+  }
+
+  @Override
+  public Cluster cluster() {
+    return new WorkloadCluster(
+        target.nodeNames(0),
+        node -> inBackground(() -> faults.scaleDown(target.workloadOf(node))),
+        node -> inBackground(() -> faults.scaleUp(target.workloadOf(node))));
+  }
+
+  /** The launch has waited for the pods. */
+  @Override
+  public CompletionStage<Map<String, String>> unready(List<String> nodes) {
+    return CompletableFuture.completedFuture(Map.of());
+  }
+
+  @Override
+  public Client client(int process, String node) {
+    throw new IllegalStateException("the tests of a stack are its clients");
+  }
+
+  @Override
+  public boolean isBroken() {
+    return failure().isPresent();
+  }
+
+  @Override
+  public Optional<String> failure() {
+    return failure.or(() -> relay.flatMap(Relay::failure));
+  }
+
+  @Override
+  public synchronized void close() throws EnvironmentException {
+    waits.close();
+    HostProcess.killAll(commands);
+    routes.ifPresent(ports::leave);
+    routes.ifPresent(ServiceRoutes::close);
+    relay.ifPresent(Relay::close);
+    relay = Optional.empty();
+    try {
+      namespace.remove();
+    } finally {
+      WorkDirectory.deleteIfPresent(directory.orElse(null));
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package dev.ordeal.harness.environment.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A pod as it is now.
+ *
+ * @param owner the kind and name of its Deployment, StatefulSet or Job, as {@link Manifest#id}
+ * @param unscheduled says why it has no node, if the scheduler has found none
+ */
+record Pod(
+    String name,
+    String uid,
+    String owner,
+    String phase,
+    boolean isReady,
+    boolean isEnding,
+    Optional<String> unscheduled,
+    List<Container> initContainers,
+    List<Container> containers,
+    JsonNode json) {
+  /** How a run of a container has ended. */
+  record Ending(String id, int exitCode, String reason) {}
+
+  /** Why a container does not run. */
+  record Waiting(String reason, String message) {}
+
+  /** A container of the pod, with the id of its latest run. */
+  record Container(
+      String name,
+      String id,
+      int restarts,
+      boolean isRunning,
+      Optional<Waiting> waiting,
+      Optional<Ending> lastEnding) {
+    private static Container of(JsonNode json) {
+      JsonNode state = json.path("state");
+      return new Container(
+          json.path("name").asText(),
+          json.path("containerID").asText(),
+          json.path("restartCount").asInt(),
+          state.has("running"),
+          Optional.ofNullable(state.get("waiting"))
+              .map(
+                  each -> new Waiting(each.path("reason").asText(), each.path("message").asText())),
+          Optional.ofNullable(
+                  (state.has("terminated") ? state : json.path("lastState")).get("terminated"))
+              .map(
+                  each ->
+                      new Ending(
+                          each.path("containerID").asText(),
+                          each.path("exitCode").asInt(),
+                          each.path("reason").asText())));
+    }
+
+    /** Returns whether it has ended, and Kubernetes has not started it again yet. */
+    boolean awaitsRestart() {
+      return !isRunning && lastEnding.isPresent();
+    }
+  }
+
+  static Pod of(JsonNode json) {
+    JsonNode metadata = json.path("metadata");
+    return new Pod(
+        metadata.path("name").asText(),
+        metadata.path("uid").asText(),
+        owner(metadata),
+        json.at("/status/phase").asText(),
+        condition(json, "Ready", "True").isPresent(),
+        metadata.has("deletionTimestamp"),
+        condition(json, "PodScheduled", "False").map(each -> each.path("message").asText()),
+        json.at("/status/initContainerStatuses").valueStream().map(Container::of).toList(),
+        json.at("/status/containerStatuses").valueStream().map(Container::of).toList(),
+        json);
+  }
+
+  /** A Deployment's ReplicaSet has its name, and then the hash of the pod's template. */
+  private static String owner(JsonNode metadata) {
+    String kind = metadata.at("/ownerReferences/0/kind").asText();
+    String name = metadata.at("/ownerReferences/0/name").asText();
+    return kind.equals("ReplicaSet")
+        ? "Deployment " + name.replaceFirst("-[^-]+$", "")
+        : kind + " " + name;
+  }
+
+  static Optional<JsonNode> condition(JsonNode object, String type, String status) {
+    return object
+        .at("/status/conditions")
+        .valueStream()
+        .filter(each -> each.path("type").asText().equals(type))
+        .filter(each -> each.path("status").asText().equals(status))
+        .findFirst();
+  }
+
+  boolean serves() {
+    return isReady && !isEnding;
+  }
+
+  boolean hasSucceeded() {
+    return phase.equals("Succeeded");
+  }
+
+  boolean hasFailed() {
+    return phase.equals("Failed");
+  }
+
+  Stream<Container> allContainers() {
+    return Stream.concat(initContainers.stream(), containers.stream());
+  }
+
+  Optional<Container> container(String wanted) {
+    return containers.stream().filter(each -> each.name.equals(wanted)).findFirst();
+  }
+}

@@ -1,0 +1,209 @@
+package dev.ordeal.harness.environment.kubernetes;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.harness.target.HostPort;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A pod from which connections reach the Services of a copy, as those of any other client in the
+ * cluster do. No fault hits it. Thread-safe.
+ */
+final class Relay implements AutoCloseable {
+  static final String POD = "ordeal-relay";
+  static final String IMAGE = "debian:bookworm-slim";
+  private static final int PING_SECONDS = 20;
+  private static final HexFormat HEX = HexFormat.of();
+
+  /** The pod ends ten minutes after the last ping, which shows others that its harness is gone. */
+  private static final String MANIFEST =
+      """
+      {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "%s", "labels": {"dev.ordeal/relay": "true"}},
+       "spec": {"restartPolicy": "Never", "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 1,
+        "securityContext": {"runAsNonRoot": true, "runAsUser": 65534, "seccompProfile": {"type": "RuntimeDefault"}},
+        "volumes": [{"name": "tmp", "emptyDir": {}}],
+        "containers": [{"name": "relay", "image": %s, "imagePullPolicy": "IfNotPresent",
+         "command": ["perl", "-e", "sleep 5 while time - ((stat '/tmp/alive')[9] || $^T) < 600"],
+         "volumeMounts": [{"name": "tmp", "mountPath": "/tmp"}],
+         "resources": {"requests": {"cpu": "20m", "memory": "32Mi"}},
+         "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true, "capabilities": {"drop": ["ALL"]}}}]}}
+      """;
+
+  /** Hears what happens to one connection. It must not block. */
+  interface Listener {
+    default void opened() {}
+
+    void received(byte[] bytes);
+
+    /** Hears that the server has closed its end, or that the connection was refused or reset. */
+    void ended(boolean isReset);
+  }
+
+  /** A connection. Bytes can be sent before it is open. */
+  final class Connection {
+    private final String id;
+
+    private Connection(String id) {
+      this.id = id;
+    }
+
+    void send(byte[] bytes) {
+      tell("data " + id + " " + HEX.formatHex(bytes));
+    }
+
+    void endOutput() {
+      tell("shut " + id);
+    }
+
+    void close() {
+      listeners.remove(id);
+      tell("close " + id);
+    }
+  }
+
+  private final Process process;
+  private final CompletableFuture<String> errors;
+  private final CompletableFuture<Boolean> isReady = new CompletableFuture<>();
+  private final Map<String, Listener> listeners = new ConcurrentHashMap<>();
+  private final AtomicLong ids = new AtomicLong();
+  private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+
+  private Relay(Process process) {
+    this.process = process;
+    errors = Tool.read(process.getErrorStream());
+    Tool.THREADS.execute(this::read);
+    Tool.THREADS.execute(this::write);
+  }
+
+  /** Starts the pod, and the program in it. */
+  static Relay start(Kubectl kubectl, PodWaits waits, String image, LaunchProgress progress) {
+    String advice = "; --set relay-image names any other image with Perl";
+    Manifest pod =
+        new Manifest((ObjectNode) Tool.json(MANIFEST.formatted(POD, TextNode.valueOf(image))));
+    kubectl.create(List.of(pod));
+    try {
+      new Installation(kubectl, waits, progress).await(List.of(pod));
+    } catch (ClusterException e) {
+      throw new ClusterException(e.getMessage() + advice);
+    }
+    Relay relay =
+        new Relay(
+            Tool.start(
+                kubectl.command(List.of("exec", "--stdin", POD, "--", "perl", "-e", program()))));
+    if (!relay.isReady.completeOnTimeout(false, 1, TimeUnit.MINUTES).join()) {
+      relay.close();
+      throw new ClusterException("the relay does not start: " + relay.lastError() + advice);
+    }
+    return relay;
+  }
+
+  private static String program() {
+    try (InputStream in = Relay.class.getResourceAsStream("relay.pl")) {
+      return new String(in.readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns whether the relay of any namespace has given up waiting for its harness. */
+  static boolean wasAbandoned(Kubectl kubectl) {
+    Tool.Result pod = kubectl.run("get", "--raw", kubectl.path("pods/" + POD));
+    return pod.isOk() && Pod.of(Tool.json(pod.output())).hasSucceeded();
+  }
+
+  Connection connect(HostPort server, Listener listener) {
+    String id = Long.toString(ids.incrementAndGet());
+    listeners.put(id, listener);
+    tell("open " + id + " " + server.host() + " " + server.port());
+    return new Connection(id);
+  }
+
+  private void tell(String line) {
+    if (process.isAlive()) {
+      lines.add(line);
+    }
+  }
+
+  private void write() {
+    try (Writer out = process.outputWriter(ISO_8859_1)) {
+      long pingNanos = System.nanoTime();
+      while (process.isAlive()) {
+        if (System.nanoTime() - pingNanos >= 0) {
+          pingNanos += TimeUnit.SECONDS.toNanos(PING_SECONDS);
+          lines.add("ping");
+        }
+        String line = lines.poll(1, TimeUnit.SECONDS);
+        if (line != null) {
+          out.write(line + "\n");
+          out.flush();
+        }
+      }
+    } catch (IOException | InterruptedException e) {
+      process.destroy();
+    }
+  }
+
+  private void read() {
+    try (BufferedReader in = process.inputReader(ISO_8859_1)) {
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        hear(line.split(" ", -1));
+      }
+    } catch (IOException e) {
+      process.destroy();
+    }
+    isReady.complete(false);
+  }
+
+  private void hear(String[] words) {
+    if (words.length == 1) {
+      isReady.complete(true);
+      return;
+    }
+    Listener listener = listeners.get(words[1]);
+    if (listener != null) {
+      switch (words[0]) {
+        case "open" -> listener.opened();
+        case "data" -> listener.received(HEX.parseHex(words[2]));
+        default -> listener.ended(words[0].equals("reset"));
+      }
+    }
+  }
+
+  /** Says so if the relay has ended, after which no request says anything about the stack. */
+  Optional<String> failure() {
+    return process.isAlive()
+        ? Optional.empty()
+        : Optional.of("the connection to the pod " + POD + " has ended: " + lastError());
+  }
+
+  private String lastError() {
+    return new Tool.Result(
+            process.onExit().join().exitValue(),
+            "",
+            errors.completeOnTimeout("", 1, TimeUnit.SECONDS).join())
+        .error();
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly();
+  }
+}

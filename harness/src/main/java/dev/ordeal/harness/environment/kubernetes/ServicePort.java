@@ -1,0 +1,51 @@
+package dev.ordeal.harness.environment.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.workload.settings.Nearest;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A port of this machine that leads to a port of a Service, as in {@code --port 8080:web:80}. */
+record ServicePort(int local, String service, int port) {
+  private static final Pattern FORM = Pattern.compile("([1-9]\\d{0,4}):([^:]+):([1-9]\\d{0,4})");
+  private static final int HIGHEST = 65_535;
+
+  /** Reads one, and refuses it unless the manifests have that Service and port. */
+  static ServicePort read(String text, List<Manifest> manifests) {
+    Matcher form = FORM.matcher(text);
+    if (!form.matches() || Integer.parseInt(form.group(1)) > HIGHEST) {
+      throw new IllegalArgumentException(
+          "--port: expected a local port, a Service and its port, as in 8080:web:80, found '%s'"
+              .formatted(text));
+    }
+    ServicePort read =
+        new ServicePort(
+            Integer.parseInt(form.group(1)), form.group(2), Integer.parseInt(form.group(3)));
+    List<String> ports = read.manifest(manifests).json().at("/spec/ports").findValuesAsText("port");
+    if (!ports.contains(form.group(3))) {
+      throw new IllegalArgumentException(
+          "--port: Service %s has no port %s, only %s"
+              .formatted(read.service, read.port, String.join(", ", ports)));
+    }
+    return read;
+  }
+
+  private Manifest manifest(List<Manifest> manifests) {
+    List<Manifest> services = manifests.stream().filter(each -> each.is("Service")).toList();
+    return services.stream()
+        .filter(each -> each.name().equals(service))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "--port: "
+                        + Nearest.unknown(
+                            "Service", service, services.stream().map(Manifest::name).toList())));
+  }
+
+  boolean leadsTo(Workload workload, List<Manifest> manifests) {
+    JsonNode selector = manifest(manifests).json().at("/spec/selector");
+    return !selector.isEmpty() && workload.manifest().hasPodLabels(selector);
+  }
+}

@@ -1,0 +1,149 @@
+package dev.ordeal.harness.cli;
+
+import static dev.ordeal.harness.cli.PlantedChart.ADMIN;
+import static dev.ordeal.harness.cli.PlantedChart.CHART;
+import static dev.ordeal.harness.cli.PlantedChart.shell;
+import static dev.ordeal.harness.cli.PlantedFront.assertEnds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.report.search.RecoveryCell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Gives a search on Kubernetes what it cannot use, or must not touch. */
+@Tag("kubernetes")
+class KubernetesInputTests {
+  private static final String KUBECTL = "kubectl --context " + ADMIN + " ";
+
+  @TempDir private Path folder;
+  private PlantedChart chart;
+
+  @BeforeEach
+  void find_the_cluster() throws IOException {
+    chart = new PlantedChart(folder);
+  }
+
+  @Test
+  void the_context_must_be_named_and_known() throws IOException {
+    assertEnds(Result.of("explore", "--kubernetes=" + CHART, "--", "true"), 254, "needs --context");
+    chart.useContext("ordeal-cl");
+    assertEnds(chart.explore(""), 254, "unknown context 'ordeal-cl'", "ordeal-ci");
+  }
+
+  @Test
+  void a_missing_tool_or_right_is_named() throws IOException, InterruptedException {
+    String[] words = {
+      "explore", "--kubernetes=" + CHART, "--context=" + PlantedChart.CONTEXT, "--store=" + folder
+    };
+    assertEnds(
+        Result.inOwnJvm(Map.of("PATH", folder.toString()), words), 254, "helm cannot be started");
+
+    Path config = Files.copy(Path.of(System.getenv("KUBECONFIG")), folder.resolve("config"));
+    shell(
+        "kubectl --kubeconfig %s config set-credentials user --token %s"
+            .formatted(config, shell(KUBECTL + "create token default")));
+    assertEnds(
+        Result.inOwnJvm(Map.of("KUBECONFIG", config.toString()), words),
+        254,
+        "may not create namespaces");
+  }
+
+  @Test
+  void a_folder_and_a_kustomization_are_checked_as_the_cluster_would_read_them()
+      throws IOException {
+    Path manifests = Files.createDirectory(folder.resolve("deploy"));
+    Files.writeString(
+        manifests.resolve("all.yaml"),
+        shell("helm template %s --no-hooks | sed 's/, namespace: default//'".formatted(CHART)));
+    Files.writeString(
+        manifests.resolve("pod.yml"),
+        "---\n{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {hostPID: yes}}");
+    chart.useManifests(manifests);
+    assertEnds(chart.explore(""), 254, "Pod a: spec.hostPID gives access to the node");
+
+    Files.writeString(
+        manifests.resolve("kustomization.yaml"), "{namespace: prod, resources: [all.yaml]}");
+    assertEnds(chart.explore(""), 254, "names the namespace prod");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          storeImage: absent:1         | setup-limit=5m       | store-0 cannot start
+          prepare: echo no table; exit 3 | setup-limit=5m     | Job prepare has failed: prepare of pod
+          claim: true                  | relay-image=absent:1 | --set relay-image names any other image
+          """)
+  void a_stack_that_does_not_start_has_its_cause_and_no_failed_cell(
+      String values, String setting, String words) throws IOException {
+    assertEnds(chart.explore(values, "--set=" + setting), 2, words);
+    assertThat(chart.cell("store", "outage").state()).isEqualTo(RecoveryCell.State.NOT_TRIED);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          s/- name: store$/&\\n          resources: {requests: {cpu: 999}}/ | is not scheduled
+          s/runAsNonRoot: true, //                                   | violates PodSecurity
+          s/{port: 8080}, period/{port: 1}, period/                  | Readiness probe failed
+          """)
+  void a_pod_that_never_runs_or_serves_is_explained(String edit, String words) throws IOException {
+    Path manifests =
+        Files.writeString(
+            folder.resolve("all.yaml"),
+            shell(
+                "helm template %s --skip-tests | sed 's/, namespace: default//; %s'"
+                    .formatted(CHART, edit)));
+    chart.useManifests(manifests);
+
+    assertEnds(chart.explore("", "--set=setup-limit=40s"), 2, words);
+  }
+
+  private static String copyOf(String name, String harness) throws IOException {
+    shell(KUBECTL + "create namespace " + name);
+    shell(KUBECTL + "label namespace %s dev.ordeal/copy=%1$s".formatted(name));
+    shell(KUBECTL + "annotate namespace %s dev.ordeal/harness=%s".formatted(name, harness));
+    return name;
+  }
+
+  @Test
+  void only_the_copies_of_a_harness_that_has_died_are_removed() throws IOException {
+    HarnessId own = HarnessId.own();
+    String dead = copyOf("ordeal-dead", new HarnessId(own.pid(), "1", own.host()).toString());
+    String colleagues = copyOf("ordeal-running", "1@1@elsewhere");
+    String abandoned = copyOf("ordeal-abandoned", "2@1@elsewhere");
+    String foreign = copyOf("not-of-ordeal", new HarnessId(own.pid(), "1", own.host()).toString());
+    shell(
+        KUBECTL
+            + "label namespace %s pod-security.kubernetes.io/enforce=baseline"
+                .formatted(abandoned));
+    shell(
+        KUBECTL
+            + "-n %s run ordeal-relay --image debian:bookworm-slim --restart Never --attach -- true"
+                .formatted(abandoned));
+    try {
+      chart.explore("prepare: exit 1");
+
+      assertThat(shell(KUBECTL + "get namespaces --field-selector status.phase=Active -o name"))
+          .contains(colleagues, foreign)
+          .doesNotContain(dead, abandoned);
+    } finally {
+      shell(
+          KUBECTL
+              + "delete namespaces --wait=false "
+              + String.join(" ", dead, colleagues, abandoned, foreign));
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package dev.ordeal.harness.environment.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks what of a user's manifests may reach a cluster. */
+class IsolationTests {
+  private static Manifest manifest(String json) {
+    return new Manifest((ObjectNode) Tool.json(json.replace('`', '"')));
+  }
+
+  private static Manifest object(String version, String kind, String rest) {
+    return manifest(
+        "{`apiVersion`: `%s`, `kind`: `%s`, `metadata`: {`name`: `web`}, %s}"
+            .formatted(version, kind, rest));
+  }
+
+  /** Returns each kind of object that has pods, with this in their spec. */
+  private static List<Manifest> withPodSpec(String spec) {
+    String template = "`template`: {`spec`: {" + spec + "}}";
+    return List.of(
+        object("v1", "Pod", "`spec`: {" + spec + "}"),
+        object("apps/v1", "Deployment", "`spec`: {" + template + "}"),
+        object("apps/v1", "StatefulSet", "`spec`: {" + template + "}"),
+        object("batch/v1", "Job", "`spec`: {" + template + "}"),
+        object("batch/v1", "CronJob", "`spec`: {`jobTemplate`: {`spec`: {" + template + "}}}"));
+  }
+
+  private static Isolation isolation(Manifest... all) {
+    return new Isolation(List.of(all), "own", List.of("allowed"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          `hostNetwork`: true | hostNetwork gives access to the node
+          `hostPID`: true | hostPID gives access to the node
+          `hostIPC`: true | hostIPC gives access to the node
+          `containers`: [{`securityContext`: {`privileged`: true}}] | privileged
+          `initContainers`: [{`securityContext`: {`privileged`: true}}] | privileged
+          `containers`: [{`securityContext`: {`capabilities`: {`add`: [`SYS_ADMIN`]}}}] | SYS_ADMIN
+          `containers`: [{`ports`: [{`hostPort`: 80}]}] | hostPort
+          `volumes`: [{`name`: `a`, `hostPath`: {`path`: `/`}}] | volumes[a] is a volume of the type hostPath
+          `volumes`: [{`name`: `a`, `nfs`: {}}] | of the type nfs
+          `volumes`: [{`name`: `a`, `persistentVolumeClaim`: {`claimName`: `old`}}] | the existing claim old
+          `volumes`: [{`ephemeral`: {`volumeClaimTemplate`: {`spec`: {`volumeName`: `v`}}}}] | remove volumeName
+          `containers`: [{`env`: [{`value`: `http://db.prod.svc:80`}]}] | the namespace prod
+          """)
+  void no_kind_of_pod_may_reach_beyond_its_namespace(String spec, String words) {
+    for (Manifest each : withPodSpec(spec)) {
+      assertThatThrownBy(isolation(each)::checked)
+          .hasMessageStartingWith(each.id())
+          .hasMessageContaining(words);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          v1 | Namespace | `spec`: {} | is cluster-wide
+          v1 | PersistentVolume | `spec`: {} | is cluster-wide
+          v1 | Endpoints | `subsets`: [] | outside of its namespace
+          apps/v1 | DaemonSet | `spec`: {} | outside of its namespace
+          rbac.authorization.k8s.io/v1 | ClusterRole | `rules`: [] | is cluster-wide
+          serving.knative.dev/v1 | Service | `spec`: {} | outside of its namespace
+          v1 | Service | `spec`: {`externalName`: `db.example`} | --share web
+          v1 | ConfigMap | `metadata`: {`name`: `web`, `namespace`: `prod`} | names the namespace prod
+          v1 | Secret | `data`: {`url`: `ZGIucHJvZC5zdmM=`} | the namespace prod
+          v1 | PersistentVolumeClaim | `spec`: {`volumeName`: `v`} | remove volumeName
+          v1 | PersistentVolumeClaim | `spec`: {`storageClassName`: ``} | remove storageClassName
+          apps/v1 | StatefulSet | `spec`: {`volumeClaimTemplates`: [{`spec`: {`selector`: {}}}]} | remove selector
+          """)
+  void other_objects_that_reach_further_are_refused(
+      String version, String kind, String rest, String words) {
+    assertThatThrownBy(isolation(object(version, kind, rest))::checked).hasMessageContaining(words);
+  }
+
+  @Test
+  void what_stays_within_the_copy_or_is_shared_passes_unchanged() {
+    Manifest[] all = {
+      object("v1", "PersistentVolumeClaim", "`spec`: {`storageClassName`: `fast`}"),
+      withPodSpec(
+              """
+              `hostNetwork`: false, `volumes`: [{`name`: `a`, `persistentVolumeClaim`: {`claimName`: `web`}}],
+              `containers`: [{`args`: [`db.own.svc`, `db.allowed.svc`, `kubernetes.default.svc`],
+                `securityContext`: {`capabilities`: {`add`: [`NET_BIND_SERVICE`]}}}]
+              """)
+          .get(1)
+    };
+
+    assertThat(isolation(all).checked().objects()).containsExactly(all);
+    assertThat(isolation(all).changes()).isEmpty();
+  }
+
+  @Test
+  void a_copy_is_not_published_and_keeps_the_replicas_of_its_autoscaler() {
+    Isolation isolation =
+        isolation(
+            object(
+                "v1",
+                "Service",
+                "`spec`: {`type`: `LoadBalancer`, `externalIPs`: [`a`], `ports`: [{`port`: 80, `nodePort`: 30080}]}"),
+            object("networking.k8s.io/v1", "Ingress", "`spec`: {}"),
+            object("apps/v1", "Deployment", "`spec`: {}"),
+            object(
+                "autoscaling/v2",
+                "HorizontalPodAutoscaler",
+                "`spec`: {`minReplicas`: 3, `scaleTargetRef`: {`kind`: `Deployment`, `name`: `web`}}"));
+
+    assertThat(isolation.checked().objects())
+        .containsExactly(
+            object("v1", "Service", "`spec`: {`ports`: [{`port`: 80}]}"),
+            object("apps/v1", "Deployment", "`spec`: {`replicas`: 3}"));
+    assertThat(isolation.changes())
+        .containsExactly(
+            "the copies leave out Ingress web, HorizontalPodAutoscaler web",
+            "the copies do not publish Service web outside the cluster");
+  }
+}

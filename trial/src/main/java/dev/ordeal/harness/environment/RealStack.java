@@ -1,0 +1,108 @@
+package dev.ordeal.harness.environment;
+
+import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+
+/**
+ * A stack of which real copies can run, for its own tests to judge.
+ *
+ * <p>This type is internal.
+ */
+public interface RealStack extends ServicesTarget {
+  /** Reads stacks that are not Compose files. It is listed in {@code META-INF/services}. */
+  interface Reader {
+    /** Returns the stack of these settings, if they are of its kind. */
+    Optional<Target> read(Map<String, Object> settings);
+  }
+
+  /** What the copies of a stack share while a search lasts. Thread-safe. */
+  interface Copies extends AutoCloseable {
+    /**
+     * Returns the environment of one more copy.
+     *
+     * @param onlyCreates whether its trial starts the containers, so as to interrupt their first
+     *     start
+     * @param startLimit how long its services may take to start
+     */
+    Environment environment(boolean onlyCreates, Duration startLimit);
+
+    /** Has each later copy run alone, and returns whether it then gets what earlier ones lacked. */
+    boolean runAlone();
+
+    /** Returns whether a connection from this machine has outlasted a run of the tests. */
+    boolean keepsClients();
+
+    /**
+     * Finds how many copies fit, from the oldest that runs. That can take a few seconds.
+     *
+     * @param isStarting whether that copy still starts, and so may grow
+     */
+    Fit fit(boolean isStarting) throws IOException;
+
+    @Override
+    void close();
+  }
+
+  /**
+   * How many copies fit.
+   *
+   * @param starts how many of them may start at a time
+   * @param obstacle says why only one does
+   */
+  record Fit(int copies, int starts, Optional<String> obstacle) {}
+
+  static Optional<RealStack> of(Target target) {
+    return TargetAbilities.of(target).find(RealStack.class);
+  }
+
+  /** Returns what a target may use on this machine; empty unless it is a stack that runs really. */
+  static Optional<HostAccess> hostOf(Target target) {
+    return of(target).flatMap(RealStack::host);
+  }
+
+  /** Returns the stack that a {@link Reader} finds in the settings of a scenario. */
+  static Optional<Target> read(Map<String, Object> settings) {
+    return ServiceLoader.load(Reader.class).stream()
+        .flatMap(each -> each.get().read(settings).stream())
+        .findFirst();
+  }
+
+  /** Returns what it may use on this machine; empty if it was made for the simulator. */
+  Optional<HostAccess> host();
+
+  /** Returns the same stack, made to run really. */
+  RealStack with(HostAccess host);
+
+  /** Returns its files as the user has named them. */
+  String files();
+
+  /** Returns the name of where it runs, such as {@code Docker}. */
+  String place();
+
+  /** Says how its copies differ from its files. */
+  List<String> changes();
+
+  /** Returns how many services need this one. */
+  int dependents(String service);
+
+  /** Returns the settings that are options of the command line. */
+  List<String> options();
+
+  /**
+   * Returns the stack to begin again with, if services that it took for servers have ended by
+   * themselves.
+   */
+  Optional<? extends RealStack> withNewJobs(List<String> ended, Consumer<String> notes);
+
+  /** Prepares for copies that run beside each other, or each alone. */
+  Copies copies(boolean isAlone);
+}
