@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -17,14 +16,20 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/**
- * A change to one line of a class in a jar.
- *
- * @param change gets the instructions of the whole method, and those of the line
- */
-record Edit(SourceLine line, BiConsumer<InsnList, List<AbstractInsnNode>> change) {
+/** A change to one line of a class in a jar. */
+record Edit(SourceLine line, Change change) {
+  /** Changes a method, and has the {@link LineCounter} count the changed place. */
+  interface Change {
+    /**
+     * Changes the instructions of a line among those of its method.
+     *
+     * @param number that of the edit among those of its mutant
+     */
+    void apply(InsnList code, List<AbstractInsnNode> line, int number);
+  }
+
   /** Rewrites the class, and returns its full name. */
-  String applyTo(FileSystem jar) throws IOException {
+  String applyTo(FileSystem jar, int number) throws IOException {
     Path file;
     try (Stream<Path> all = Files.walk(jar.getPath("/"))) {
       file =
@@ -38,7 +43,7 @@ record Edit(SourceLine line, BiConsumer<InsnList, List<AbstractInsnNode>> change
                 .filter(each -> each.name.equals(line.method()) && !instructions(each).isEmpty())
                 .toList(),
             "methods");
-    change.accept(method.instructions, instructions(method));
+    change.apply(method.instructions, instructions(method), number);
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     type.accept(writer);
     Files.write(file, writer.toByteArray());

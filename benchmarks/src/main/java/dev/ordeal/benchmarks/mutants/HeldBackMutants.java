@@ -55,7 +55,7 @@ final class HeldBackMutants {
           Mutant.of(
               "truncation-skipped",
               "a follower keeps transactions that the new leader lacks",
-              at("Learner", "syncWithLeader", 622).assumeTrue("truncateLog")),
+              at("Learner", "syncWithLeader", 622).drop("truncateLog")),
           Mutant.of(
               "catch-up-not-logged",
               "a follower applies the transactions that it missed, but does not log them",
@@ -71,8 +71,8 @@ final class HeldBackMutants {
           Mutant.of(
               "half-is-quorum",
               "once a member has left, half of an even number counts as a quorum",
-              at("QuorumMaj", "<init>", 85).addToResult("size", -1),
-              at("QuorumMaj", "<init>", 107).addToResult("size", -1)));
+              at("QuorumMaj", "<init>", 85).makeOdd("size"),
+              at("QuorumMaj", "<init>", 107).makeOdd("size")));
 
   static final List<Mutant> JGROUPS_RAFT =
       List.of(
@@ -101,7 +101,7 @@ final class HeldBackMutants {
           Mutant.of(
               "half-is-quorum",
               "once a member has left, half of an even number counts as a quorum",
-              at("RAFT", "computeMajority", 1449).addToResult("size", -1)));
+              at("RAFT", "computeMajority", 1449).makeOdd("size")));
 
   private HeldBackMutants() {}
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The build of Ordeal that is measured. It is used only through its command line, so an earlier
@@ -35,7 +36,17 @@ record Installation(String command, Path work) {
 
   /** Returns whether a stored trial is valid on the published jar. No verdict is not enough. */
   boolean isValidUnmutated(Path trial, Path folder) throws IOException, InterruptedException {
-    try (RunningCommand replay = start(Map.of(), folder, "replay", trial.toString())) {
+    return isValid(List.of(command, "replay", trial.toString()), folder);
+  }
+
+  /** Returns the same for the command that a search prints with a suspect. */
+  boolean isValidUnmutated(String printed, Path folder) throws IOException, InterruptedException {
+    return isValid(List.of("sh", "-c", "exec " + printed + " \"$@\"", "sh"), folder);
+  }
+
+  private static boolean isValid(List<String> words, Path folder)
+      throws IOException, InterruptedException {
+    try (RunningCommand replay = start(words, Map.of(), folder)) {
       return switch (replay.awaitExitCode()) {
         case 0 -> true;
         case 1, 2 -> false;
@@ -45,18 +56,24 @@ record Installation(String command, Path work) {
     }
   }
 
-  /** Starts a command whose nodes run a mutant, with {@code folder} as its run store. */
+  /**
+   * Starts a command whose nodes run a mutant, with {@code folder} as its run store and for its
+   * counts.
+   */
   RunningCommand mutated(Library library, Mutant mutant, Path folder, String... arguments)
       throws IOException {
     Path repository = work.resolve("repository");
     library.install(mutant, repository);
     String options =
-        "%s \"-Dmaven.repo.local=%s\""
-            .formatted(System.getenv().getOrDefault(JAVA_OPTIONS, ""), repository);
+        "%s \"-Dmaven.repo.local=%s\" %s"
+            .formatted(
+                System.getenv().getOrDefault(JAVA_OPTIONS, ""),
+                repository,
+                LineCount.javaOptions(folder));
     return start(
+        Stream.concat(Stream.of(command), Stream.of(arguments)).toList(),
         Map.of(JAVA_OPTIONS, options, "XDG_CACHE_HOME", work.resolve("cache").toString()),
-        folder,
-        arguments);
+        folder);
   }
 
   Path newFolder(String name) throws IOException {
@@ -67,10 +84,9 @@ record Installation(String command, Path work) {
     return folder.resolve("output.log");
   }
 
-  private RunningCommand start(Map<String, String> variables, Path folder, String... arguments)
-      throws IOException {
-    List<String> words = new ArrayList<>(List.of(command));
-    words.addAll(List.of(arguments));
+  private static RunningCommand start(
+      List<String> command, Map<String, String> variables, Path folder) throws IOException {
+    List<String> words = new ArrayList<>(command);
     words.addAll(List.of("--store", Files.createDirectories(folder).toString()));
     return new RunningCommand(words, variables, log(folder));
   }

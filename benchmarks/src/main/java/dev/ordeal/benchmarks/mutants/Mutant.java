@@ -31,7 +31,7 @@ record Mutant(String name, String mistake, List<Edit> edits) {
     List<String> edited = new ArrayList<>();
     try (FileSystem jar = FileSystems.newFileSystem(copy)) {
       for (Edit edit : edits) {
-        edited.add(edit.applyTo(jar));
+        edited.add(edit.applyTo(jar, edited.size()));
       }
     }
     URL[] path = new URL[published.size()];

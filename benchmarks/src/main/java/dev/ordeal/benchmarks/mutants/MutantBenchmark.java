@@ -140,10 +140,15 @@ public final class MutantBenchmark implements Callable<Integer> {
   }
 
   private void print(Row row, MutantSearch.Result result) {
-    String outcome = result.found().map(each -> "found, " + words(each)).orElse("not found");
+    String outcome =
+        result
+            .found()
+            .map(each -> "found, " + words(each))
+            .orElse("not found" + result.miss().map(miss -> ", " + miss.words()).orElse(""));
     say(
         "%s: %s (trials: %s, in %s)"
             .formatted(row.name(), outcome, result.trials(), result.folder()));
+    result.counts().forEach(each -> say("  " + each.words()));
     result.others().forEach(each -> say("  not valid on the published jar: " + words(each)));
   }
 

@@ -31,12 +31,20 @@ final class MutantSearch {
    *
    * @param others earlier failures, whose trials are not valid on the published jar either
    * @param trials as last saved by the search, so a few may be missing
+   * @param miss empty if the mutant was found, or has no edit
    */
-  record Result(Optional<Sighting> found, List<Sighting> others, long trials, Path folder) {}
+  record Result(
+      Optional<Sighting> found,
+      Optional<Miss> miss,
+      List<LineCount> counts,
+      List<Sighting> others,
+      long trials,
+      Path folder) {}
 
   private final Installation ordeal;
   private final Path folder;
   private final List<Sighting> others = new ArrayList<>();
+  private List<FailureEntry> suspects = List.of();
   private long trials;
   private Optional<Sighting> found = Optional.empty();
 
@@ -65,7 +73,22 @@ final class MutantSearch {
             "--time-limit=" + TIME_LIMIT)) {
       search.watch(explore, limit);
     }
-    return new Result(search.found, search.others, search.trials, search.folder);
+    List<LineCount> counts = LineCount.read(mutant, search.folder);
+    Optional<Miss> miss =
+        search.found.isPresent() || counts.isEmpty()
+            ? Optional.empty()
+            : Optional.of(Miss.of(counts, search.hasHarmedSuspect()));
+    return new Result(search.found, miss, counts, search.others, search.trials, search.folder);
+  }
+
+  private boolean hasHarmedSuspect() throws IOException, InterruptedException {
+    for (FailureEntry each : suspects) {
+      if (ordeal.isValidUnmutated(
+          each.command(), folder.resolve("suspect-" + suspects.indexOf(each)))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void watch(RunningCommand explore, Duration limit)
@@ -90,6 +113,10 @@ final class MutantSearch {
       return;
     }
     trials = saved.get().tried().trials();
+    suspects =
+        saved.get().failures().stream()
+            .filter(each -> each.state() == FailureEntry.State.SUSPECTED)
+            .toList();
     for (FailureEntry failure : saved.get().failures()) {
       Path trial = latest.toRealPath().resolve(failure.run()).resolve("trial.json").normalize();
       if (Files.exists(trial) && others.stream().map(Sighting::trial).noneMatch(trial::equals)) {

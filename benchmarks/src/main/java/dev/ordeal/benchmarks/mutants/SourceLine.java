@@ -24,36 +24,48 @@ record SourceLine(String type, String method, int number) {
 
   /** Always takes the line's only conditional jump, so a plain {@code if} skips its body. */
   Edit skip() {
-    return new Edit(this, (code, line) -> force(code, only(jumps(line), "conditions"), true));
+    return new Edit(
+        this, (code, line, edit) -> force(code, only(jumps(line), "conditions"), true, edit));
   }
 
   /** Never takes the line's only conditional jump, so a plain {@code if} enters its body. */
   Edit enter() {
-    return new Edit(this, (code, line) -> force(code, only(jumps(line), "conditions"), false));
+    return new Edit(
+        this, (code, line, edit) -> force(code, only(jumps(line), "conditions"), false, edit));
   }
 
   /** Never takes one of several conditional jumps, counted from 1. */
   Edit neverJump(int position) {
-    return new Edit(this, (code, line) -> force(code, jumps(line).get(position - 1), false));
+    return new Edit(
+        this, (code, line, edit) -> force(code, jumps(line).get(position - 1), false, edit));
   }
 
-  /** Leaves out a call that returns nothing. */
+  /** Leaves out a call that returns nothing, or goes on as if it had returned true. */
   Edit drop(String name) {
-    return ofCall(name, (code, call) -> replace(code, call, Opcodes.NOP));
+    return alwaysDiffering(name, SourceLine::leaveOut);
   }
 
-  /** Leaves out a call, and goes on as if it had returned true. */
+  /** Takes the result of a call for true. */
   Edit assumeTrue(String name) {
-    return ofCall(name, (code, call) -> replace(code, call, Opcodes.ICONST_1));
+    return new Edit(
+        this,
+        (code, line, edit) -> code.insert(call(line, name), counter("decide", "(ZZI)Z", 1, edit)));
+  }
+
+  /** Takes one from an even result, which is all that changes the half of it. */
+  Edit makeOdd(String name) {
+    return new Edit(
+        this,
+        (code, line, edit) -> code.insert(call(line, name), counter("makeOdd", "(II)I", edit)));
   }
 
   Edit addToResult(String name, int amount) {
-    return ofCall(
+    return alwaysDiffering(
         name, (code, call) -> code.insert(call, add(Type.getReturnType(call.desc), amount)));
   }
 
   Edit addToArgument(String name, int amount) {
-    return ofCall(
+    return alwaysDiffering(
         name,
         (code, call) -> {
           Type argument = only(List.of(Type.getArgumentTypes(call.desc)), "arguments");
@@ -71,14 +83,32 @@ record SourceLine(String type, String method, int number) {
     return matches.get(0);
   }
 
-  private Edit ofCall(String name, BiConsumer<InsnList, MethodInsnNode> change) {
+  private Edit alwaysDiffering(String name, BiConsumer<InsnList, MethodInsnNode> change) {
     return new Edit(
         this,
-        (code, line) -> {
-          List<MethodInsnNode> calls =
-              all(line, MethodInsnNode.class).filter(call -> call.name.equals(name)).toList();
-          change.accept(code, only(calls, "calls of " + name));
+        (code, line, edit) -> {
+          MethodInsnNode call = call(line, name);
+          code.insertBefore(call, counter("count", "(ZI)V", 1, edit));
+          change.accept(code, call);
         });
+  }
+
+  private MethodInsnNode call(List<AbstractInsnNode> line, String name) {
+    return only(
+        all(line, MethodInsnNode.class).filter(call -> call.name.equals(name)).toList(),
+        "calls of " + name);
+  }
+
+  /** Returns a call of the {@link LineCounter}, with these as its last arguments. */
+  private static InsnList counter(String method, String descriptor, int... constants) {
+    InsnList code = new InsnList();
+    for (int each : constants) {
+      code.add(new LdcInsnNode(each));
+    }
+    code.add(
+        new MethodInsnNode(
+            Opcodes.INVOKESTATIC, Type.getInternalName(LineCounter.class), method, descriptor));
+    return code;
   }
 
   private static List<JumpInsnNode> jumps(List<AbstractInsnNode> line) {
@@ -90,15 +120,32 @@ record SourceLine(String type, String method, int number) {
   }
 
   /** The jump stays conditional, so that the method's stack frames stay valid. */
-  private static void force(InsnList code, JumpInsnNode jump, boolean isTaken) {
-    boolean comparesTwo =
-        jump.getOpcode() >= Opcodes.IF_ICMPEQ && jump.getOpcode() <= Opcodes.IF_ACMPNE;
-    code.insertBefore(jump, new InsnNode(comparesTwo ? Opcodes.POP2 : Opcodes.POP));
-    code.insertBefore(jump, new InsnNode(isTaken ? Opcodes.ICONST_1 : Opcodes.ICONST_0));
+  private static void force(InsnList code, JumpInsnNode jump, boolean isTaken, int edit) {
+    int published = compareWithZero(code, jump);
+    code.insertBefore(jump, counter("jumps", "(II)Z", published));
+    code.insertBefore(jump, counter("decide", "(ZZI)Z", isTaken ? 1 : 0, edit));
     jump.setOpcode(Opcodes.IFNE);
   }
 
-  private static void replace(InsnList code, MethodInsnNode call, int opcode) {
+  /** Turns the operands of a jump into one int, and returns the opcode that tests it alike. */
+  private static int compareWithZero(InsnList code, JumpInsnNode jump) {
+    int opcode = jump.getOpcode();
+    if (opcode <= Opcodes.IFLE) {
+      return opcode;
+    }
+    if (opcode <= Opcodes.IF_ICMPLE) {
+      code.insertBefore(
+          jump, new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/Integer", "compare", "(II)I"));
+      return opcode - Opcodes.IF_ICMPEQ + Opcodes.IFEQ;
+    }
+    if (opcode == Opcodes.IFNULL || opcode == Opcodes.IFNONNULL) {
+      code.insertBefore(jump, new InsnNode(Opcodes.ACONST_NULL));
+    }
+    code.insertBefore(jump, counter("compare", "(Ljava/lang/Object;Ljava/lang/Object;)I"));
+    return opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IFNULL ? Opcodes.IFEQ : Opcodes.IFNE;
+  }
+
+  private static void leaveOut(InsnList code, MethodInsnNode call) {
     Type[] arguments = Type.getArgumentTypes(call.desc);
     for (int i = arguments.length - 1; i >= 0; i--) {
       code.insertBefore(
@@ -107,7 +154,8 @@ record SourceLine(String type, String method, int number) {
     if (call.getOpcode() != Opcodes.INVOKESTATIC) {
       code.insertBefore(call, new InsnNode(Opcodes.POP));
     }
-    code.set(call, new InsnNode(opcode));
+    boolean isVoid = Type.getReturnType(call.desc).equals(Type.VOID_TYPE);
+    code.set(call, new InsnNode(isVoid ? Opcodes.NOP : Opcodes.ICONST_1));
   }
 
   private static InsnList add(Type type, int amount) {

@@ -33,7 +33,8 @@ class MutantBenchmarkTests {
   @Tag("nightly")
   void counts_a_failure_that_the_published_jar_lacks() throws IOException {
     assertThat(search("microraft/commit-quorum-short", ""))
-        .contains("commit-quorum-short: found, ", "from seed 1: found 1 of 1");
+        .contains("commit-quorum-short: found, ", "from seed 1: found 1 of 1")
+        .containsPattern("RaftNodeImpl:1902 ran [1-9]");
   }
 
   @Test

@@ -31,6 +31,19 @@ class MutantTests {
           text.setCharAt(0, 'A');
           return text + " " + Math.negateExact((long) one);
         }
+        public static int loop(int times) {
+          int sum = 0;
+          for (int i = 0; i < times; i++) {
+            String name = i < 2 ? null : "a";
+            if (i >= 3) sum++;
+            if (name != null) sum++;
+            if (name == "a") sum++;
+            if ("a".equals(name)) sum++;
+            sum += Math.abs(i);
+            if (i < 0) sum += Math.abs(i);
+          }
+          return sum;
+        }
       }
       """;
 
@@ -56,6 +69,33 @@ class MutantTests {
   }
 
   @Test
+  void each_edit_counts_its_runs_and_those_that_decide_otherwise() throws Exception {
+    Mutant mutant =
+        Mutant.of(
+            "sample",
+            "a test's edits",
+            at("Sample", "loop", 14).enter(),
+            at("Sample", "loop", 15).skip(),
+            at("Sample", "loop", 16).enter(),
+            at("Sample", "loop", 17).assumeTrue("equals"),
+            at("Sample", "loop", 18).makeOdd("abs"),
+            at("Sample", "loop", 18).addToArgument("abs", 2),
+            at("Sample", "loop", 19).addToResult("abs", 1));
+    LineCounter.premain(LineCount.newFile(work).toString());
+
+    call(mutant, "loop", 7);
+
+    List<LineCount> counts = LineCount.read(mutant, work);
+    assertThat(counts)
+        .extracting(each -> each.differed() + " of " + each.ran())
+        .containsExactly("3 of 7", "5 of 7", "2 of 7", "2 of 7", "4 of 7", "7 of 7", "0 of 0");
+    assertThat(Miss.of(counts.subList(6, 7), false)).isEqualTo(Miss.NEVER_RAN);
+    assertThat(Miss.of(List.of(new LineCount(line(4), 1, 0)), true)).isEqualTo(Miss.NEVER_DIFFERED);
+    assertThat(Miss.of(counts, false)).isEqualTo(Miss.DIFFERED_WITHOUT_HARM);
+    assertThat(Miss.of(counts, true)).isEqualTo(Miss.HARMED_AND_NOT_NOTICED);
+  }
+
+  @Test
   void refuses_a_missing_or_ambiguous_place() {
     assertThatThrownBy(() -> run(line(6).skip()))
         .hasMessage("Sample.run:6 matches 2 conditions, expected one");
@@ -65,7 +105,7 @@ class MutantTests {
 
   @Test
   void refuses_a_class_that_does_not_verify() {
-    assertThatThrownBy(() -> run(line(8).assumeTrue("negateExact")))
+    assertThatThrownBy(() -> run(line(8).drop("negateExact")))
         .hasMessageStartingWith("sample does not load: java.lang.VerifyError");
   }
 
@@ -85,10 +125,14 @@ class MutantTests {
   }
 
   private static Object run(Edit... edits) throws Exception {
+    return call(Mutant.of("sample", "a test's edit", edits), "run", 1);
+  }
+
+  private static Object call(Mutant mutant, String method, int argument) throws Exception {
     Path copy = work.resolve("copy.jar");
-    Mutant.of("sample", "a test's edit", edits).write(List.of(work.resolve("sample.jar")), copy);
+    mutant.write(List.of(work.resolve("sample.jar")), copy);
     try (URLClassLoader loader = new URLClassLoader(new URL[] {copy.toUri().toURL()})) {
-      return loader.loadClass("Sample").getMethod("run", int.class).invoke(null, 1);
+      return loader.loadClass("Sample").getMethod(method, int.class).invoke(null, argument);
     }
   }
 
