@@ -9,7 +9,7 @@ enum Miss {
   NEVER_DIFFERED,
   /** No trial has failed because of it. Harm that no check looks for counts as none. */
   DIFFERED_WITHOUT_HARM,
-  /** A trial has failed because of it, but the search has not confirmed that. */
+  /** A trial has failed because of it, but the search lists that only as a suspect. */
   HARMED_AND_NOT_NOTICED;
 
   static Miss of(List<LineCount> counts, boolean hasHarmed) {

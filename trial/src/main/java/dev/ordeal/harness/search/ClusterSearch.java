@@ -437,7 +437,7 @@ public final class ClusterSearch {
                               changed();
                             });
                     if (outcome.failure().isPresent()) {
-                      list.count(path, triage.signature(outcome));
+                      list.count(path, triage.signature(outcome), triage.store().command(path));
                     }
                   }
                 });

@@ -19,8 +19,12 @@ import java.util.function.Predicate;
 
 /** The distinct failures of a search, and its failed trials. Thread-safe. */
 final class FailureList {
-  /** The trials that failed in the same way and used the same faults and settings. */
-  record Group(SeedPath first, Signature signature, long trials) {}
+  /**
+   * The trials that failed in the same way and used the same faults and settings.
+   *
+   * @param command replays the first
+   */
+  record Group(SeedPath first, Signature signature, long trials, String command) {}
 
   private record Key(String expectation, ScenarioNeeds needs) {}
 
@@ -39,24 +43,28 @@ final class FailureList {
   /** Lists a suspect, and returns it unless its like is listed already. */
   synchronized Optional<FailureEntry> suspect(
       SeedPath path, Failure failure, List<Diagnosis> seen, String command) {
-    FailureEntry entry =
-        new FailureEntry(
-            State.SUSPECTED,
-            failure.name(),
-            Secrets.masked(failure.expectation()),
-            Secrets.masked(failure.words()),
-            "",
-            1,
-            "",
-            "",
-            "",
-            Secrets.masked(command),
-            seen);
+    FailureEntry entry = suspected(failure, "", 1, command, seen);
     boolean isFirst =
         suspects.values().stream()
             .noneMatch(each -> each.expectation().equals(entry.expectation()));
     suspects.put(path, entry);
     return isFirst ? Optional.of(entry) : Optional.empty();
+  }
+
+  private static FailureEntry suspected(
+      Failure failure, String needs, long trials, String command, List<Diagnosis> seen) {
+    return new FailureEntry(
+        State.SUSPECTED,
+        failure.name(),
+        Secrets.masked(failure.expectation()),
+        Secrets.masked(failure.words()),
+        needs,
+        trials,
+        "",
+        "",
+        "",
+        Secrets.masked(command),
+        seen);
   }
 
   synchronized void dropSuspect(SeedPath path) {
@@ -72,11 +80,12 @@ final class FailureList {
     listed.remove(scenario);
   }
 
-  synchronized void count(SeedPath path, Signature trial) {
+  synchronized void count(SeedPath path, Signature trial, String command) {
     groups.merge(
         new Key(trial.failure().expectation(), trial.needs()),
-        new Group(path, trial, 1),
-        (before, one) -> new Group(before.first, before.signature, before.trials + 1));
+        new Group(path, trial, 1, command),
+        (before, one) ->
+            new Group(before.first, before.signature, before.trials + 1, before.command));
   }
 
   synchronized List<Group> groups() {
@@ -114,7 +123,31 @@ final class FailureList {
         all.add(suspect);
       }
     }
+    if (!plan.isReal() && plan.space().isPlanned()) {
+      all.addAll(withOtherFaults());
+    }
     return all;
+  }
+
+  /**
+   * Returns as suspects the trials that failed like a new failure, but lack something that each
+   * listed one needs. Otherwise a system's first bug would hide the next one with its symptom.
+   */
+  synchronized List<FailureEntry> withOtherFaults() {
+    List<Signature> fresh = failing(each -> each.state() == State.NEW);
+    List<Signature> all = failing(any -> true);
+    return groups.values().stream()
+        .filter(each -> fresh.stream().anyMatch(each.signature::looksLike))
+        .filter(each -> all.stream().noneMatch(each.signature::mayBe))
+        .map(
+            each ->
+                suspected(
+                    each.signature.failure(),
+                    each.signature.needs().words(),
+                    each.trials,
+                    each.command,
+                    List.of()))
+        .toList();
   }
 
   private long trialsLike(Signature failure) {

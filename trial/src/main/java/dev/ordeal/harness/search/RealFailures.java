@@ -84,8 +84,8 @@ final class RealFailures {
     new RunStore(plan.store()).linkAsLatest("explore", run);
     list.describe(run.path(), diagnoses);
     Signature signature = signature(failure, scenario);
-    list.count(new SeedPath(1, List.of(0), SeedPath.Kind.CELL), signature);
     Path own = run.path().resolve(FailureStore.SCENARIO);
+    list.count(new SeedPath(1, List.of(0), SeedPath.Kind.CELL), signature, recheck(own));
     run.write(
         own,
         ScenarioText.of(
