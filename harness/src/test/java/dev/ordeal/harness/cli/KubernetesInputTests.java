@@ -98,6 +98,7 @@ class KubernetesInputTests {
           s/- name: store$/&\\n          resources: {requests: {cpu: 999}}/ | is not scheduled
           s/runAsNonRoot: true, //                                   | violates PodSecurity
           s/{port: 8080}, period/{port: 1}, period/                  | Readiness probe failed
+          s/- name: store$/&\\n          livenessProbe: {tcpSocket: {port: 1}, periodSeconds: 1}/;s/{port: 8080}, period/{port: 1}, period/ | failed liveness probe
           """)
   void a_pod_that_never_runs_or_serves_is_explained(String edit, String words) throws IOException {
     Path manifests =

@@ -3,13 +3,18 @@ package dev.ordeal.harness.environment.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.workload.settings.Durations;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the objects of a copy in the order of their Helm hooks, and waits until it serves. */
-record Installation(Kubectl kubectl, PodWaits waits, LaunchProgress progress) {
+/**
+ * Creates the objects of a copy in the order of their Helm hooks, and waits until it serves.
+ *
+ * @param limit how long each hook, and then the stack, may take
+ */
+record Installation(Kubectl kubectl, PodWaits waits, Duration limit, LaunchProgress progress) {
   /**
    * Installs these objects.
    *
@@ -60,16 +65,19 @@ record Installation(Kubectl kubectl, PodWaits waits, LaunchProgress progress) {
                 || each.json().at("/spec/suspend").asBoolean());
     boolean hasStarted =
         waits.await(
-            waits.limit(),
+            limit,
             pods -> {
-              open.removeIf(each -> isDone(each, podsOf(each, pods)));
               progress.at(
                   "waiting for", String.join(", ", open.stream().map(Manifest::id).toList()));
+              open.removeIf(each -> isDone(each, podsOf(each, pods)));
               return open.isEmpty();
             });
     if (!hasStarted) {
       throw notStarted(
-          open.get(0), "is not ready after the setup-limit of " + Durations.text(waits.limit()));
+          open.get(0),
+          "is not ready after "
+              + (limit.equals(waits.limit()) ? "the setup-limit of " : "")
+              + Durations.text(limit));
     }
   }
 

@@ -13,6 +13,8 @@ import dev.ordeal.nemesis.Capability;
 import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,11 +24,22 @@ final class KubernetesCopies implements RealStack.Copies {
   /** The cluster's room is unknown. If a further copy is not scheduled, the search does without. */
   private static final int COPIES = 4;
 
-  private static final int STARTS = 2;
+  /** Pods that start side by side can miss the deadlines of their probes. */
+  private static final int STARTS = 1;
+
+  /**
+   * A copy that starts beside others gets this many times as long as the first. On a busy node its
+   * liveness probes may restart it for ever, while the whole table waits.
+   */
+  private static final int SLOWER_START = 3;
+
+  private static final Duration LEAST_START = Duration.ofMinutes(1);
 
   private final KubernetesTarget target;
   private final String context;
+  private final List<KubernetesDeployment> started = new ArrayList<>();
   private Optional<LocalPorts> ports = Optional.empty();
+  private Optional<Duration> firstStart = Optional.empty();
 
   KubernetesCopies(KubernetesTarget target, String context) {
     this.target = target;
@@ -99,7 +112,8 @@ final class KubernetesCopies implements RealStack.Copies {
       @Override
       public Deployment launch(Target same, ClusterPlan plan, LaunchProgress progress)
           throws EnvironmentException {
-        return start(new KubernetesDeployment(target, context, startLimit, prepare()), progress);
+        return start(
+            new KubernetesDeployment(target, context, startLimit, prepare()), startLimit, progress);
       }
 
       @Override
@@ -113,11 +127,13 @@ final class KubernetesCopies implements RealStack.Copies {
     };
   }
 
-  private static Deployment start(KubernetesDeployment copy, LaunchProgress progress)
+  private Deployment start(KubernetesDeployment copy, Duration startLimit, LaunchProgress progress)
       throws EnvironmentException {
     boolean hasStarted = false;
     try {
-      copy.launch(progress);
+      long beganNanos = System.nanoTime();
+      copy.launch(limitOfNext(startLimit), progress);
+      add(copy, Duration.ofSeconds(Duration.ofNanos(System.nanoTime() - beganNanos).toSeconds()));
       hasStarted = true;
       return copy;
     } catch (ClusterException | IOException e) {
@@ -127,6 +143,20 @@ final class KubernetesCopies implements RealStack.Copies {
         copy.close();
       }
     }
+  }
+
+  private synchronized Duration limitOfNext(Duration startLimit) {
+    started.removeIf(KubernetesDeployment::isClosed);
+    return firstStart
+        .filter(any -> !started.isEmpty())
+        .map(first -> Collections.max(List.of(LEAST_START, first.multipliedBy(SLOWER_START))))
+        .filter(limit -> limit.compareTo(startLimit) < 0)
+        .orElse(startLimit);
+  }
+
+  private synchronized void add(KubernetesDeployment copy, Duration start) {
+    started.add(copy);
+    firstStart = firstStart.or(() -> Optional.of(start));
   }
 
   @Override

@@ -77,7 +77,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
   }
 
   /** Creates the copy, and waits until it serves. The caller closes it if that fails. */
-  void launch(LaunchProgress progress) throws IOException, EnvironmentException {
+  void launch(Duration limit, LaunchProgress progress) throws IOException, EnvironmentException {
     List<Manifest> all = target.objectsFor(namespace.name());
     directory = Optional.of(WorkDirectory.create("kubernetes", HarnessId.own()));
     Path own =
@@ -93,7 +93,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
     try {
       relay = Optional.of(Relay.start(kubectl, waits, target.relayImage(), progress));
       installedNanos = System.nanoTime();
-      new Installation(kubectl, waits, progress)
+      new Installation(kubectl, waits, limit, progress)
           .install(all.stream().filter(each -> !target.isTest(each)).toList());
     } catch (ClusterException e) {
       throw EnvironmentException.neverReady(e.getMessage());
@@ -302,6 +302,10 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
   @Override
   public Client client(int process, String node) {
     throw new IllegalStateException("the tests of a stack are its clients");
+  }
+
+  boolean isClosed() {
+    return waits.isClosed();
   }
 
   @Override

@@ -156,7 +156,7 @@ record PodFaults(
   private Effect stuck(Workload workload) {
     String why =
         kubectl.podsOf(workload).stream()
-            .filter(pod -> !pod.serves())
+            .filter(pod -> !pod.isReady() && !pod.isEnding())
             .findFirst()
             .map(pod -> ": " + waits.trouble(pod))
             .orElse("");

@@ -123,17 +123,28 @@ final class PodWaits {
 
   /** Says why a pod does not serve, from its last crash or else its last warning. */
   String trouble(Pod pod) {
-    return pod.allContainers()
-        .filter(each -> each.lastEnding().filter(ending -> ending.exitCode() != 0).isPresent())
+    List<Event> events =
+        kubectl.events().stream().filter(each -> each.objectUid().equals(pod.uid())).toList();
+    // A container that the kubelet has stopped for its probe has not crashed.
+    return events.stream()
+        .filter(each -> each.reason().equals("Killing"))
         .findFirst()
-        .map(
-            each ->
-                "%s of pod %s ends with %s"
-                    .formatted(each.name(), pod.name(), crash(kubectl, pod, each)))
+        .map(Event::words)
         .or(
             () ->
-                kubectl.events().stream()
-                    .filter(each -> each.objectUid().equals(pod.uid()) && each.isWarning())
+                pod.allContainers()
+                    .filter(
+                        each ->
+                            each.lastEnding().filter(ending -> ending.exitCode() != 0).isPresent())
+                    .findFirst()
+                    .map(
+                        each ->
+                            "%s of pod %s ends with %s"
+                                .formatted(each.name(), pod.name(), crash(kubectl, pod, each))))
+        .or(
+            () ->
+                events.stream()
+                    .filter(Event::isWarning)
                     .reduce((earlier, later) -> later)
                     .map(Event::words))
         .orElse("pod %s is %s, and not ready".formatted(pod.name(), pod.phase()));
@@ -155,6 +166,10 @@ final class PodWaits {
         + ending.exitCode()
         + (ending.reason().equals("OOMKilled") ? " (out of memory)" : "")
         + ErrorLines.lastWords(Secrets.masked(log).lines().toList()).map(": "::concat).orElse("");
+  }
+
+  boolean isClosed() {
+    return isClosed;
   }
 
   /** Ends all waits. */

@@ -100,7 +100,7 @@ final class Relay implements AutoCloseable {
         new Manifest((ObjectNode) Tool.json(MANIFEST.formatted(POD, TextNode.valueOf(image))));
     kubectl.create(List.of(pod));
     try {
-      new Installation(kubectl, waits, progress).await(List.of(pod));
+      new Installation(kubectl, waits, waits.limit(), progress).await(List.of(pod));
     } catch (ClusterException e) {
       throw new ClusterException(e.getMessage() + advice);
     }
