@@ -273,13 +273,15 @@ class ActionTests {
     String other = "again: ordeal explore --on docker --compose c.yml";
     program(
         "ordeal",
-        "echo 'next: ordeal recheck a --on docker -- ./test madeUpPhrase'; echo " + other);
+        "echo 'next: ordeal recheck a --on docker -- ./test madeUpPhrase'; echo \"recheck b --context 'a b' -- ./test madeUpPhrase\"; echo "
+            + other);
 
     run(Map.of("explore", "-- ./test madeUpPhrase"), Map.of());
 
     for (String file : List.of("summary.md", RESULTS + "/output.txt")) {
       assertThat(Files.readString(directory.resolve(file)))
-          .contains("recheck a --on docker -- COMMAND", other)
+          .contains(
+              "recheck a --on docker -- COMMAND", "recheck b --context 'a b' -- COMMAND", other)
           .doesNotContain("madeUpPhrase");
     }
   }

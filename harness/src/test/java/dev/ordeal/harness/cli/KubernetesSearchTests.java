@@ -90,6 +90,36 @@ class KubernetesSearchTests {
   }
 
   @Test
+  void a_nightly_file_names_the_manifests_and_the_context() throws IOException {
+    Path night =
+        Files.writeString(
+            folder.resolve("night.yml"),
+            """
+            name: chart
+            budget: 10m
+            searches:
+              - kubernetes: %s
+                context: %s
+                port: "%s:front:80"
+                services: store
+                nemesis: evict
+                command: %s
+                set: {values: %s, strict: true, recovery-limit: 10s}
+            """
+                .formatted(
+                    PlantedChart.CHART,
+                    PlantedChart.CONTEXT,
+                    chart.port(),
+                    chart.smokeTest(),
+                    PlantedFront.PLANTED.resolve("chart-planted.yml")));
+
+    assertEnds(
+        Result.of("nightly", night.toString(), "--store=" + folder.resolve("runs")),
+        1,
+        "data is gone");
+  }
+
+  @Test
   void a_test_hook_judges_as_a_new_pod_each_time() throws IOException {
     chart.useTests();
 
