@@ -41,6 +41,12 @@ class RepeatedTrialTests {
   private static final String AS_SCENARIO = "ordeal.as-scenario";
   private static final List<String> OTHER_OPTIONS = List.of("-XX:TieredStopAtLevel=4", "-Xmx700m");
 
+  /**
+   * The seeds up to 100 that meet a defect of docs/project/found.md. With 29, a term has two
+   * leaders. The others stall, and match the listed stalls only by their symptom.
+   */
+  private static final List<String> JGROUPS_RAFT_FAILURES = List.of("29", "31", "39", "76", "81");
+
   /** Runs in the simulator's JVM: a trial of a target, with faults, for each seed. */
   static final class Trials {
     private Trials() {}
@@ -109,21 +115,19 @@ class RepeatedTrialTests {
 
   @Test
   void a_seed_gives_the_same_trial_of_zookeeper() throws Exception {
-    a_seed_gives_the_same_trial_wherever_it_runs("zookeeper", "kill,partition,pause", 0);
+    a_seed_gives_the_same_trial_wherever_it_runs("zookeeper", "kill,partition,pause");
   }
 
   @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
-    // It has known defects, listed in docs/project/found.md, and a few seeds in a hundred fail.
-    "jgroups-raft, 'kill,partition,pause', 10",
-    "sofa-jraft, 'kill,partition,pause', 0",
+    "jgroups-raft, 'kill,partition,pause'",
+    "sofa-jraft, 'kill,partition,pause'",
     // It keeps its data in memory, so a second kill can take its majority for good.
-    "hazelcast, 'partition@1s+2s,pause@4s+1s,kill:one@7s+1s', 0",
-    "paxos, 'kill,partition,pause', 0"
+    "hazelcast, 'partition@1s+2s,pause@4s+1s,kill:one@7s+1s'",
+    "paxos, 'kill,partition,pause'"
   })
-  void a_seed_gives_the_same_trial_wherever_it_runs(
-      String target, String faults, int percentNotValid) throws Exception {
+  void a_seed_gives_the_same_trial_wherever_it_runs(String target, String faults) throws Exception {
     List<String> seeds =
         new ArrayList<>(LongStream.rangeClosed(1, SEEDS).mapToObj(Long::toString).toList());
     List<String> options = new ArrayList<>(OTHER_OPTIONS);
@@ -139,7 +143,12 @@ class RepeatedTrialTests {
     assertThat(second).hasSameSizeAs(seeds).isEqualTo(first);
     assertThat(first)
         .filteredOn(line -> !line.contains(": VALID,"))
-        .hasSizeLessThanOrEqualTo(seeds.size() * percentNotValid / 100);
+        .extracting(line -> line.split("[ :]", -1)[1])
+        .containsExactlyElementsOf(
+            seeds.stream()
+                .filter(
+                    seed -> target.equals("jgroups-raft") && JGROUPS_RAFT_FAILURES.contains(seed))
+                .toList());
   }
 
   private static Future<List<String>> atTheSameTime(Callable<List<String>> run) {

@@ -74,15 +74,15 @@ class WalkTests {
       SimulatedTrial run =
           SimulatedTrial.of(walk(seed).workload(REGISTRY.workload(workload)).plan());
 
-      // A dequeue that times out on a slow disk may have taken an element.
-      boolean mayBeUnknown =
-          run.history().calls().stream()
-              .anyMatch(call -> call.indeterminate() && call.operation().f().equals("dequeue"));
+      boolean mayBeUnknown = hasDequeueThatWaitedForADisk(run);
       assertThat(run.verdict().status())
           .as("seed %d: %s", seed, run.verdict().reason())
           .isIn(Verdict.Status.VALID, mayBeUnknown ? Verdict.Status.UNKNOWN : Verdict.Status.VALID);
       if (run.verdict().status() == Verdict.Status.UNKNOWN) {
         unknown.add(seed);
+        assertThat(run.verdict().reason())
+            .as("seed %d", seed)
+            .contains("never dequeued, but", "with an unknown result may have taken");
       }
       assertThat(Availability.of(run.history()).faults())
           .as("seed %d", seed)
@@ -95,6 +95,24 @@ class WalkTests {
     }
     // A walk sends a dequeue only to a node that is almost certain to answer.
     assertThat(unknown).as("seeds without a verdict").hasSizeLessThanOrEqualTo(seeds / 5);
+  }
+
+  /** Such a dequeue may have taken an element, which no checker can tell from a lost one. */
+  private static boolean hasDequeueThatWaitedForADisk(SimulatedTrial run) {
+    List<FaultWindow> disks =
+        Availability.of(run.history()).faults().stream()
+            .map(FaultAvailability::fault)
+            .filter(each -> each.fault().equals("disk"))
+            .toList();
+    return run.history().calls().stream()
+        .filter(call -> call.indeterminate() && call.operation().f().equals("dequeue"))
+        .anyMatch(
+            call ->
+                disks.stream()
+                    .anyMatch(
+                        disk ->
+                            disk.beginNanos() <= call.returnTime()
+                                && call.callTime() <= disk.healedNanos()));
   }
 
   @Test
