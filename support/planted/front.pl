@@ -31,7 +31,7 @@ sub store {
 sub answer {
   my ($method, $key, $value) = @_;
   $old{$key} = 1 unless $has_missed;
-  $is_locked ||= ($variant eq 'limits' || $variant eq 'wary' && !$old{$key}) && ++$writes{$key} > 20;
+  $is_locked ||= ($variant eq 'limits' || $variant eq 'wary' && $method eq 'PUT' && !$old{$key}) && ++$writes{$key} > 20;
   return 503 if $connections == 0 || $is_locked;
   store('PUT', $_, (delete $later{$_})->[1]) for grep { $later{$_}[0] <= time } keys %later;
   my @answer = store($method, $key, $value);

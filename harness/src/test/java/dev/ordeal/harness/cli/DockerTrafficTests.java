@@ -131,7 +131,7 @@ class DockerTrafficTests {
   void writes_that_the_stack_stops_to_tolerate_after_a_fault_are_not_blamed() throws IOException {
     others = "store: {command: [perl, /store.pl, correct, /srv, '8080']}";
 
-    assertThat(search(command("wary"), "store", "action:restart", 2).out())
+    assertThat(search(command("wary"), "store", "action:restart", 3).out())
         .contains("The tests failed beside their repeated requests", "earlier data is gone")
         .doesNotContain("FAILED");
   }

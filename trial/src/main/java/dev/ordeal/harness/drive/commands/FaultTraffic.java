@@ -171,7 +171,8 @@ final class FaultTraffic {
     source.findLostReads(
         limit,
         lost -> {
-          if (source.harm().isPresent()) {
+          // A loss that was seen must be reported. The copy's next check then gives up.
+          if (lost.isEmpty() && source.harm().isPresent()) {
             giveUp(then);
             return;
           }
