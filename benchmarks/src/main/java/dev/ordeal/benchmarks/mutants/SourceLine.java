@@ -52,7 +52,7 @@ record SourceLine(String type, String method, int number) {
         (code, line, edit) -> code.insert(call(line, name), counter("decide", "(ZZI)Z", 1, edit)));
   }
 
-  /** Takes one from an even result, which is all that changes the half of it. */
+  /** Subtracts one from an even result, so that half of the members count as a majority. */
   Edit makeOdd(String name) {
     return new Edit(
         this,

@@ -13,7 +13,7 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /**
- * A stack of which real copies can run, for its own tests to judge.
+ * A stack that can run as real copies, which its own tests judge.
  *
  * <p>This type is internal.
  */

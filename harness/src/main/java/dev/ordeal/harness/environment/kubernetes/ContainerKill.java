@@ -27,7 +27,7 @@ record ContainerKill(Kubectl kubectl, PodWaits waits, String helperImage) {
 
   private static final String KILL_OTHERS = "kill -9 -1; true";
 
-  /** Kills a container, and says what was seen instead unless it has ended with 137. */
+  /** Kills a container. If it does not end with exit code 137, this says what happened instead. */
   Optional<String> kill(Pod pod, Pod.Container victim) {
     JsonNode spec = pod.json().path("spec");
     if (spec.path("hostPID").asBoolean()) {

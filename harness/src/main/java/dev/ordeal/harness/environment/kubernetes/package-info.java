@@ -1,8 +1,8 @@
 /**
  * Runs copies of a stack in namespaces of a Kubernetes cluster, through {@code kubectl}. The {@link
  * dev.ordeal.harness.environment.kubernetes.KubernetesTarget} reads the manifests, and {@code
- * Isolation} decides what of them may be applied. Each copy is a {@code KubernetesDeployment}, with
- * its {@code PodFaults} and its {@code Relay}.
+ * Isolation} decides which objects may be applied. Each copy is a {@code KubernetesDeployment},
+ * with its {@code PodFaults} and its {@code Relay}.
  *
  * <p>This package is internal.
  */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks what of a user's manifests may reach a cluster. */
+/** Checks which objects of a user's manifests may reach a cluster. */
 class IsolationTests {
   private static Manifest manifest(String json) {
     return new Manifest((ObjectNode) Tool.json(json.replace('`', '"')));
