@@ -18,7 +18,6 @@ record Event(
     String reason,
     String message,
     boolean isWarning,
-    int count,
     String time) {
   static Event of(JsonNode json) {
     return new Event(
@@ -29,7 +28,6 @@ record Event(
         json.path("reason").asText(),
         json.path("message").asText(),
         json.path("type").asText().equals("Warning"),
-        json.path("count").asInt(1),
         json.path("lastTimestamp").asText(json.at("/metadata/creationTimestamp").asText()));
   }
 

@@ -70,13 +70,22 @@ final class Findings {
   }
 
   synchronized Pods.Observations take() {
+    List<Restarts.ByProbe> byProbes = restarts.takeByProbes();
+    byProbes.stream()
+        .map(Restarts.ByProbe::workload)
+        .filter(faulted::contains)
+        .forEach(
+            each ->
+                caveat(
+                    "A probe restarted %s after its own fault. If it only starts slowly, it needs a startupProbe. Other copies can slow it down, and --threads 1 avoids that."
+                        .formatted(each.name())));
     Seen seen =
         new Seen(
             faulted.stream().distinct().toList(),
             faulted.isEmpty()
                 ? List.of()
                 : kubectl.events().stream().filter(each -> !earlierEvents.contains(each)).toList(),
-            restarts.takeByProbes().stream()
+            byProbes.stream()
                 .filter(each -> !faulted.isEmpty() && !faulted.contains(each.workload()))
                 .toList(),
             List.copyOf(refusals),

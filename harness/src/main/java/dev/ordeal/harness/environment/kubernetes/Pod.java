@@ -22,8 +22,12 @@ record Pod(
     List<Container> initContainers,
     List<Container> containers,
     JsonNode json) {
-  /** How a run of a container has ended. */
-  record Ending(String id, int exitCode, String reason) {}
+  /**
+   * How a run of a container has ended.
+   *
+   * @param startedAt by the cluster's clock, like {@link Event#time}
+   */
+  record Ending(String id, int exitCode, String reason, String startedAt) {}
 
   /** Why a container does not run. */
   record Waiting(String reason, String message) {}
@@ -53,7 +57,8 @@ record Pod(
                       new Ending(
                           each.path("containerID").asText(),
                           each.path("exitCode").asInt(),
-                          each.path("reason").asText())));
+                          each.path("reason").asText(),
+                          each.path("startedAt").asText())));
     }
 
     /** Returns whether it has ended, and Kubernetes has not started it again yet. */

@@ -20,7 +20,6 @@ final class Restarts {
   private final Set<String> known = new HashSet<>();
 
   private final Set<String> crashed = new HashSet<>();
-  private final Map<String, Integer> countedStops = new HashMap<>();
   private final Map<String, List<String>> crashes = new HashMap<>();
   private final List<ByProbe> byProbes = new ArrayList<>();
 
@@ -50,14 +49,9 @@ final class Restarts {
 
   /** In a pod that is not being deleted, the kubelet stops a container only for a failed probe. */
   private void explain(Workload workload, Pod pod, Pod.Container container, Pod.Ending ending) {
-    int stops =
-        kubectl.events().stream()
-            .filter(each -> each.isAbout(pod, container.name()) && each.reason().equals("Killing"))
-            .mapToInt(Event::count)
-            .sum();
-    String key = pod.uid() + " " + container.name();
-    if (stops > countedStops.getOrDefault(key, 0)) {
-      countedStops.put(key, stops);
+    if (kubectl.events().stream()
+        .filter(each -> each.isAbout(pod, container.name()) && each.reason().equals("Killing"))
+        .anyMatch(each -> each.time().compareTo(ending.startedAt()) > 0)) {
       byProbes.add(new ByProbe(workload, container.name(), pod.uid()));
     } else if (ending.exitCode() != 0) {
       crashed.add(ending.id());
