@@ -31,8 +31,12 @@ record Event(
         json.path("lastTimestamp").asText(json.at("/metadata/creationTimestamp").asText()));
   }
 
-  boolean isAbout(Pod pod, String container) {
-    return objectUid.equals(pod.uid()) && part.equals("spec.containers{" + container + "}");
+  /** Returns whether the kubelet has stopped the last run of a container that has ended. */
+  boolean hasStopped(Pod pod, Pod.Container container) {
+    return reason.equals("Killing")
+        && objectUid.equals(pod.uid())
+        && part.equals("spec.containers{" + container.name() + "}")
+        && container.lastEnding().filter(run -> time.compareTo(run.startedAt()) > 0).isPresent();
   }
 
   String words() {

@@ -127,7 +127,7 @@ final class PodWaits {
         kubectl.events().stream().filter(each -> each.objectUid().equals(pod.uid())).toList();
     // A container that the kubelet has stopped for its probe has not crashed.
     return events.stream()
-        .filter(each -> each.reason().equals("Killing"))
+        .filter(event -> pod.allContainers().anyMatch(each -> event.hasStopped(pod, each)))
         .findFirst()
         .map(Event::words)
         .or(

@@ -49,9 +49,7 @@ final class Restarts {
 
   /** In a pod that is not being deleted, the kubelet stops a container only for a failed probe. */
   private void explain(Workload workload, Pod pod, Pod.Container container, Pod.Ending ending) {
-    if (kubectl.events().stream()
-        .filter(each -> each.isAbout(pod, container.name()) && each.reason().equals("Killing"))
-        .anyMatch(each -> each.time().compareTo(ending.startedAt()) > 0)) {
+    if (kubectl.events().stream().anyMatch(each -> each.hasStopped(pod, container))) {
       byProbes.add(new ByProbe(workload, container.name(), pod.uid()));
     } else if (ending.exitCode() != 0) {
       crashed.add(ending.id());
