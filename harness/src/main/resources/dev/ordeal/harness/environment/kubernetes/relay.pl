@@ -9,11 +9,20 @@ use IO::Socket::INET;
 $| = 1;
 $SIG{PIPE} = 'IGNORE';
 my (%connections, $input);
+my $SIOCOUTQ = 0x5411;
 
 sub break_off {
   my ($id) = @_;
   delete $connections{$id};
   print "reset $id\n";
+}
+
+# A request that was given up before its server took it is reset. After a plain close, TCP would still
+# deliver it, and hold up a server that has just recovered.
+sub close_connection {
+  my $connection = delete $connections{$_[0]} or return;
+  ioctl $connection->{socket}, $SIOCOUTQ, my $undelivered = pack 'i', 0;
+  $connection->{socket}->sockopt(SO_LINGER, pack 'i i', 1, 0) if unpack('i', $undelivered) && !$connection->{is_sent_whole};
 }
 
 sub obey {
@@ -26,9 +35,9 @@ sub obey {
     $socket->setsockopt(Socket::IPPROTO_TCP, Socket::TCP_NODELAY, 1);
     $connections{$id} = {socket => $socket, unsent => '', is_connecting => 1};
   } elsif ($verb eq 'close') {
-    delete $connections{$id};
+    close_connection($id);
   } elsif (my $connection = $connections{$id}) {
-    $verb eq 'data' ? ($connection->{unsent} .= pack 'H*', $word) : ($connection->{is_to_shut} = 1);
+    $verb eq 'data' ? ($connection->{unsent} .= pack 'H*', $word) : ($connection->{is_to_shut} = $connection->{is_sent_whole} = 1);
   }
 }
 
