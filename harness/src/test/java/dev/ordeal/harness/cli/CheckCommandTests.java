@@ -370,14 +370,7 @@ class CheckCommandTests {
     run(List.of("generate", "--model", "register", "--operations", "60000", history.toString()));
     Path err = folder.resolve("err");
     Process check =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx12m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Ordeal.class.getName(),
-                "check",
-                history.toString())
+        new ProcessBuilder(OrdealJvm.command(List.of("-Xmx12m"), "check", history.toString()))
             .redirectOutput(folder.resolve("out").toFile())
             .redirectError(err.toFile())
             .start();

@@ -199,18 +199,9 @@ class DockerCopiesTests {
       throws Exception {
     recoveryLimit = "10m"; // No suspicion is decided before the signal.
     String[] command = command(BUGGY, "", visit, "--threads=6");
-    List<String> java =
-        List.of(
-            "env",
-            "--default-signal=INT",
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp",
-            System.getProperty("java.class.path"),
-            Ordeal.class.getName());
-    Process search =
-        new ProcessBuilder(Stream.concat(java.stream(), Stream.of(command)).toList())
-            .redirectErrorStream(true)
-            .start();
+    List<String> java = OrdealJvm.command(command);
+    java.addAll(0, List.of("env", "--default-signal=INT"));
+    Process search = new ProcessBuilder(java).redirectErrorStream(true).start();
     String own = "ordeal-" + search.pid() + "-";
     Path record;
     try (BufferedReader output = search.inputReader(UTF_8)) {

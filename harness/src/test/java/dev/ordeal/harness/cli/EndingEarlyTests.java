@@ -9,7 +9,6 @@ import dev.ordeal.history.JsonlHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -66,14 +65,7 @@ class EndingEarlyTests {
 
   /** Starts Ordeal with a temporary cache, so that "clean" leaves the developer's images alone. */
   private Process ordeal(String... arguments) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Ordeal.class.getName()));
-    command.addAll(List.of(arguments));
+    List<String> command = OrdealJvm.command(arguments);
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectErrorStream(true)

@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,16 +71,7 @@ class FailingWithoutFaultsTests {
             + " --store "
             + folder;
     Process real =
-        new ProcessBuilder(
-                Stream.concat(
-                        Stream.of(
-                            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            Ordeal.class.getName()),
-                        Stream.of(arguments.split(" ")))
-                    .toList())
+        new ProcessBuilder(OrdealJvm.command(arguments.split(" ")))
             .redirectErrorStream(true)
             .start();
     assertThat(new String(real.getInputStream().readAllBytes(), StandardCharsets.UTF_8))

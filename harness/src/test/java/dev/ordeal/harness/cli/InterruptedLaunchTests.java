@@ -39,14 +39,7 @@ class InterruptedLaunchTests {
   void nothing_is_left_of_a_stack_that_compose_still_waits_for(String words, @TempDir Path folder)
       throws Exception {
     TestEngine.engine();
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Ordeal.class.getName()));
-    command.addAll(List.of(words.split(" ")));
+    List<String> command = OrdealJvm.command(words.split(" "));
     command.add("--compose=" + Files.writeString(folder.resolve("compose.yml"), NEVER_HEALTHY));
     command.add("--store=" + folder);
     Path log = folder.resolve("output");

@@ -310,16 +310,13 @@ class NightlyCommandTests {
     Path step = directory.resolve("step.md");
     ProcessBuilder builder =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Ordeal.class.getName(),
-                "nightly",
-                file.toString(),
-                "--regressions",
-                kept.toString(),
-                "--store",
-                directory.resolve("store").toString())
+                OrdealJvm.command(
+                    "nightly",
+                    file.toString(),
+                    "--regressions",
+                    kept.toString(),
+                    "--store",
+                    directory.resolve("store").toString()))
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("output").toFile());
     builder.environment().put("GITHUB_STEP_SUMMARY", step.toString());

@@ -161,14 +161,10 @@ class NightlySearchTests {
     Path output = directory.resolve("output");
     Process night =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Ordeal.class.getName(),
-                "nightly",
-                file("plant: F01").toString(),
-                "--store=" + directory.resolve("shards/1"))
+                OrdealJvm.command(
+                    "nightly",
+                    file("plant: F01").toString(),
+                    "--store=" + directory.resolve("shards/1")))
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

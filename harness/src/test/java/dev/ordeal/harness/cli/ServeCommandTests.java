@@ -42,15 +42,7 @@ class ServeCommandTests {
   void says_where_it_serves_and_ends_on_ctrl_c() throws Exception {
     Process process =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Ordeal.class.getName(),
-                "serve",
-                "--port",
-                "0",
-                "--store",
-                directory.toString())
+                OrdealJvm.command("serve", "--port", "0", "--store", directory.toString()))
             .redirectErrorStream(true)
             .start();
     try (BufferedReader output =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.cli.Ordeal;
+import dev.ordeal.harness.cli.OrdealJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.io.File;
@@ -122,13 +122,7 @@ class PrometheusTests {
   /** Starts a trial that lasts until it is ended. */
   private Process startTrial(Path store, List<String> options) throws IOException {
     List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Ordeal.class.getName()));
-    command.addAll(List.of("test", "--on", "local", "--nodes", "3", "--time-limit", "10m"));
+        OrdealJvm.command("test", "--on", "local", "--nodes", "3", "--time-limit", "10m");
     command.addAll(List.of("--store", store.toString()));
     command.addAll(options);
     return start("trial", command);
