@@ -19,9 +19,15 @@ import java.util.stream.Stream;
  */
 public final class StackSettings {
   public static final Setting<String> SETUP =
-      text("setup", "COMMAND", "Prepares each fresh stack, as in 'api: npm run seed'");
+      text(
+          "setup",
+          "COMMAND",
+          "Prepares each fresh stack, in a service as in 'api: npm run seed', or on the host");
   public static final Setting<String> WRITE =
-      text("write", "COMMAND", "To look for lost work: submits the item $ID, such as an order");
+      text(
+          "write",
+          "COMMAND",
+          "To look for lost work: submits the item $ID, such as an order. Exit code 0 means that it was accepted");
   public static final Setting<String> LIST = text("list", "COMMAND", "Prints the finished items");
   public static final Setting<String> READ =
       text("read", "COMMAND", "In place of list: succeeds if the item $ID is finished");
