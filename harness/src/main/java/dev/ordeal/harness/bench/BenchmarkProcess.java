@@ -1,6 +1,7 @@
 package dev.ordeal.harness.bench;
 
 import dev.ordeal.harness.environment.ShutdownHook;
+import dev.ordeal.harness.installed.ProcessTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -138,8 +139,7 @@ public final class BenchmarkProcess implements AutoCloseable {
     }
     stopped = true;
     if (jmh != null) {
-      List<ProcessHandle> all = new ArrayList<>(jmh.descendants().toList());
-      all.add(jmh.toHandle());
+      List<ProcessHandle> all = ProcessTree.of(jmh.toHandle());
       all.forEach(ProcessHandle::destroyForcibly);
       all.forEach(each -> each.onExit().join());
     }

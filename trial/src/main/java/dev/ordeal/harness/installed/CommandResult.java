@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
  */
 public record CommandResult(String program, int exitCode, List<String> lines) {
   /**
-   * Runs a command until it ends.
+   * Runs a command until it ends. Its input is empty.
    *
    * @throws IOException if it cannot start or exceeds the limit; it is killed with its children
    *     then
@@ -25,6 +25,7 @@ public record CommandResult(String program, int exitCode, List<String> lines) {
   public static CommandResult of(ProcessBuilder command, Duration limit) throws IOException {
     String program = command.command().get(0);
     Process process = command.redirectErrorStream(true).start();
+    process.getOutputStream().close();
     FutureTask<CommandResult> result =
         new FutureTask<>(
             () -> {
@@ -42,10 +43,7 @@ public record CommandResult(String program, int exitCode, List<String> lines) {
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException(program + " did not end within " + limit.toSeconds() + " s", e);
     } finally {
-      if (process.isAlive()) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
-      }
+      ProcessTree.kill(process);
     }
   }
 

@@ -21,6 +21,11 @@ class CommandResultTests {
   }
 
   @Test
+  void a_command_that_reads_its_input_finds_it_empty() throws IOException {
+    assertThat(run("cat; echo done", Duration.ofMinutes(1)).lines()).containsExactly("done");
+  }
+
+  @Test
   void the_limit_ends_a_command_that_keeps_its_output_open() {
     assertThatIOException()
         .isThrownBy(() -> run("sleep 3600; true", Duration.ofSeconds(1)))

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.harness.installed.ProcessTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -114,8 +115,7 @@ public final class HostProcess implements Containers.Execution {
                   .filter(pid -> tags.contains(Proc.environment(pid).get(ProcessTags.TRIAL)))
                   .flatMap(pid -> ProcessHandle.of(pid).stream());
       Stream.concat(commands.stream().map(each -> each.process.toHandle()), tagged)
-          .filter(ProcessHandle::isAlive)
-          .flatMap(each -> Stream.concat(Stream.of(each), each.descendants()))
+          .flatMap(each -> ProcessTree.of(each).stream())
           .toList()
           .forEach(ProcessHandle::destroyForcibly);
     } catch (IOException e) {

@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.OtherUser;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.real.NodeParts;
+import dev.ordeal.harness.installed.ProcessTree;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
@@ -248,7 +249,7 @@ final class NodeProcess {
     }
     killed = true;
     log.mark("kill -9 of " + node);
-    tree(process).forEach(ProcessHandle::destroyForcibly);
+    ProcessTree.of(process.toHandle()).forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Deletes the data of the process, which must have ended; returns the number of files. */
@@ -307,16 +308,11 @@ final class NodeProcess {
     kill();
   }
 
-  /** Returns a process and its children, which cannot be found any more once it is dead. */
-  static List<ProcessHandle> tree(Process process) {
-    List<ProcessHandle> all = new ArrayList<>(List.of(process.toHandle()));
-    all.addAll(process.toHandle().descendants().toList());
-    return all;
-  }
-
   /** Returns the ids of the process and its children; none if it is not running. */
   synchronized List<Long> pids() {
-    return lives() ? tree(process).stream().map(ProcessHandle::pid).toList() : List.of();
+    return lives()
+        ? ProcessTree.of(process.toHandle()).stream().map(ProcessHandle::pid).toList()
+        : List.of();
   }
 
   synchronized void markPaused(boolean nowPaused) {

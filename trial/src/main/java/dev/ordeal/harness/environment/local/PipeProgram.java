@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ordeal.harness.environment.Threads;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
+import dev.ordeal.harness.installed.ProcessTree;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
@@ -146,7 +147,7 @@ final class PipeProgram implements NodeProgram {
     }
     killed.set(true);
     log.mark("kill -9 of " + node);
-    List<ProcessHandle> all = NodeProcess.tree(process);
+    List<ProcessHandle> all = ProcessTree.of(process.toHandle());
     all.forEach(ProcessHandle::destroyForcibly);
     input.add(END);
     PauseObserver.await(() -> all.stream().noneMatch(ProcessHandle::isAlive));
@@ -185,6 +186,6 @@ final class PipeProgram implements NodeProgram {
   }
 
   private List<Long> pids() {
-    return NodeProcess.tree(process).stream().map(ProcessHandle::pid).toList();
+    return ProcessTree.of(process.toHandle()).stream().map(ProcessHandle::pid).toList();
   }
 }

@@ -2,12 +2,11 @@ package dev.ordeal.harness.target.file;
 
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.installed.CommandResult;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
-import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.request.SingleRequest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,9 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,38 +75,18 @@ sealed interface AdminCall {
   record Command(ClientProgram program) implements AdminCall {
 
     @Override
-    public void run(HostPort node, Map<String, Object> values, Duration limit)
-        throws IOException, InterruptedException {
-      Process process =
-          new ProcessBuilder(
-                  program.words().stream()
-                      .map(word -> word.fill(values, UnaryOperator.identity()))
-                      .toList())
-              .directory(program.beside().folder().toFile())
-              .redirectErrorStream(true)
-              .start();
-      try {
-        process.getOutputStream().close();
-        String printed =
-            Probe.ask(
-                    () -> {
-                      String all =
-                          new String(
-                              process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                      process.waitFor();
-                      return all;
-                    })
-                .toCompletableFuture()
-                .get(limit.toMillis(), TimeUnit.MILLISECONDS);
-        if (process.exitValue() != 0) {
-          throw new IOException(
-              Exchange.shortened("exit code " + process.exitValue() + ": " + printed));
-        }
-      } catch (ExecutionException | TimeoutException e) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        throw new IOException("the command did not end within " + limit.toSeconds() + " s", e);
-      } finally {
-        process.destroyForcibly();
+    public void run(HostPort node, Map<String, Object> values, Duration limit) throws IOException {
+      List<String> words =
+          program.words().stream()
+              .map(word -> word.fill(values, UnaryOperator.identity()))
+              .toList();
+      CommandResult result =
+          CommandResult.of(
+              new ProcessBuilder(words).directory(program.beside().folder().toFile()), limit);
+      if (result.exitCode() != 0) {
+        throw new IOException(
+            Exchange.shortened(
+                "exit code " + result.exitCode() + ": " + String.join(" ", result.lines())));
       }
     }
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.harness.installed.ProcessTree;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.CheckedTarget;
@@ -19,7 +20,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -116,9 +116,7 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
 
     @Override
     public void close() {
-      List<ProcessHandle> children = process.descendants().toList();
-      process.destroyForcibly();
-      children.forEach(ProcessHandle::destroyForcibly);
+      ProcessTree.kill(process);
     }
   }
 

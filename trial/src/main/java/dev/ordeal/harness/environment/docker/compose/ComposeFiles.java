@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.docker.cluster.EngineEndpoint;
 import dev.ordeal.harness.file.ComposeLimits;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.harness.installed.ProcessTree;
 import dev.ordeal.harness.stack.ComposeValues;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Nearest;
@@ -493,10 +494,7 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
 
   /** Compose 2 runs as a child of the program {@code docker}. */
   private static void end(Process process) {
-    if (process.isAlive()) {
-      process.descendants().forEach(ProcessHandle::destroy);
-      process.toHandle().destroy();
-    }
+    ProcessTree.of(process.toHandle()).forEach(ProcessHandle::destroy);
   }
 
   @Override
