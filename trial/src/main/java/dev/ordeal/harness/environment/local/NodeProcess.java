@@ -59,6 +59,9 @@ final class NodeProcess {
   /** Descriptions of the exits that were not kills. */
   private final List<String> endings = new ArrayList<>();
 
+  /** The process and its children, as they were when it was last told to end. */
+  private List<ProcessHandle> endedTree = List.of();
+
   private boolean killed;
   private boolean paused;
   private boolean retired;
@@ -249,7 +252,8 @@ final class NodeProcess {
     }
     killed = true;
     log.mark("kill -9 of " + node);
-    ProcessTree.of(process.toHandle()).forEach(ProcessHandle::destroyForcibly);
+    endedTree = ProcessTree.of(process.toHandle());
+    endedTree.forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Deletes the data of the process, which must have ended; returns the number of files. */
@@ -261,23 +265,32 @@ final class NodeProcess {
     return files;
   }
 
-  /** Asks the process to end, and kills it if it does not. */
+  /**
+   * Asks the process to end, and kills it if it does not. As in a container, the children that it
+   * leaves behind are killed.
+   */
   Effect shutDown() throws IOException {
     List<Long> asked = new ArrayList<>();
+    List<ProcessHandle> tree = List.of();
     synchronized (this) {
       if (runs()) {
         killed = true;
         log.mark("SIGTERM to " + node);
         asked.add(process.pid());
+        tree = ProcessTree.of(process.toHandle());
+        endedTree = tree;
       }
     }
     Signals.send("TERM", asked);
-    if (PauseObserver.await(END, () -> !lives())) {
-      return awaitGone();
+    boolean hasEnded = PauseObserver.await(END, () -> !lives());
+    if (!hasEnded) {
+      kill();
     }
-    kill();
-    return new Effect(
-        Status.PARTLY, "still running 10 s after SIGTERM, so killed; " + awaitGone().seen());
+    tree.forEach(ProcessHandle::destroyForcibly);
+    Effect gone = awaitGone();
+    return hasEnded
+        ? gone
+        : new Effect(Status.PARTLY, "still running 10 s after SIGTERM, so killed; " + gone.seen());
   }
 
   /** Kills one of the node's programs. */
@@ -322,13 +335,15 @@ final class NodeProcess {
     }
   }
 
-  /** Waits until the process is gone and its exit has been handled. */
+  /** Waits until the process and its children are gone, and its exit has been handled. */
   Effect awaitGone() {
     CompletableFuture<Void> handled;
+    List<ProcessHandle> tree;
     synchronized (this) {
       handled = exitHandled;
+      tree = endedTree;
     }
-    PauseObserver.await(() -> !lives() && handled.isDone());
+    PauseObserver.await(() -> !lives() && handled.isDone() && PauseObserver.haveEnded(tree));
     synchronized (this) {
       if (process == null) {
         return new Effect(Status.INSTALLED, "there was no process");

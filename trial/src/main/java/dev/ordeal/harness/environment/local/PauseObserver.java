@@ -67,6 +67,12 @@ final class PauseObserver {
             + (stopped ? " stopped" : " not stopped"));
   }
 
+  /** Returns whether none of them has a thread left. An orphan may stay a zombie for long. */
+  static boolean haveEnded(List<ProcessHandle> processes) {
+    return processes.stream()
+        .allMatch(each -> !each.isAlive() || states(List.of(each.pid())).isEmpty());
+  }
+
   private static long count(List<String> states, boolean stopped) {
     return states.stream().filter(state -> Proc.isStopped(state) == stopped).count();
   }

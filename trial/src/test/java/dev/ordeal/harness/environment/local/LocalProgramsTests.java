@@ -64,6 +64,20 @@ class LocalProgramsTests {
     }
   }
 
+  /** A child that stayed could keep a port, so that the node's next start would fail. */
+  @Test
+  void a_node_that_has_shut_down_leaves_no_child_running() throws Exception {
+    ClusterPlan plan = new ClusterPlan("child-" + ProcessHandle.current().pid(), List.of("n1"));
+    try (Deployment deployment =
+        new LocalEnvironment().launch(new TwoPrograms("bash", "-c", "sleep 987656 & wait"), plan)) {
+      Await.until("the child runs", () -> running("sleep 987656") == 1);
+
+      assertThat(status(deployment.cluster().shutDown(NODE))).isEqualTo(INSTALLED);
+
+      assertThat(running("sleep 987656")).isZero();
+    }
+  }
+
   /** PostgreSQL forks a process for each connection. */
   @Test
   void a_pause_stops_processes_that_are_forked_meanwhile() throws Exception {
