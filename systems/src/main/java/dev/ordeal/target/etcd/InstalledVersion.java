@@ -1,8 +1,8 @@
 package dev.ordeal.target.etcd;
 
-import dev.ordeal.harness.installed.CommandResult;
 import java.io.IOException;
-import java.time.Duration;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -28,11 +28,13 @@ final class InstalledVersion {
         "upgrade-to and programs must name folders with etcd, but '"
             + program
             + " --version' prints no version";
-    try {
-      return CommandResult.of(new ProcessBuilder(program, "--version"), Duration.ofMinutes(1))
-          .lines()
-          .stream()
-          .flatMap(line -> LINE.matcher(line).results())
+    try (InputStream printed =
+        new ProcessBuilder(program, "--version")
+            .redirectErrorStream(true)
+            .start()
+            .getInputStream()) {
+      return LINE.matcher(new String(printed.readAllBytes(), StandardCharsets.UTF_8))
+          .results()
           .findFirst()
           .orElseThrow(() -> new IllegalArgumentException(wrong))
           .group(1);
