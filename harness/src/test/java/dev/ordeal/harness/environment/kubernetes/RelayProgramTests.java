@@ -36,7 +36,7 @@ class RelayProgramTests {
   void sendRequest() throws IOException {
     server = new ServerSocket();
     server.setReceiveBufferSize(1 << 10);
-    server.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
+    server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     relay = new ProcessBuilder("perl", "-e", Resources.text(Relay.class, "relay.pl")).start();
     open(1);
     accepted = server.accept();
