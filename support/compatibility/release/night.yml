@@ -51,5 +51,6 @@ searches:
   - {name: messages, node: ./node.py, workload: echo}
   - {name: images, date: "2027-02-03", compose: compose.yml, services: "db1,db2"}
   - {name: real, on: docker, compose: compose.yml, command: npm test, share: backups}
+  - {name: pods, kubernetes: chart, context: test, port: "8080:web:80", command: npm test}
 compare: {nights: 14, at-least: 5, deviations: 5, share: 0.05, fail: true}
 regressions: {keep-nights: 5}

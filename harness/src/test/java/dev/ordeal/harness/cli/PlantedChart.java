@@ -28,16 +28,20 @@ final class PlantedChart {
   private List<String> tests;
 
   PlantedChart(Path folder) throws IOException {
-    Needs.that(
-        Prerequisite.KUBERNETES,
-        System.getenv("KUBECONFIG") != null
-            && shell("kubectl --context " + CONTEXT + " get --raw /readyz").equals("ok"),
-        "the cluster of .ci/cluster is not up, or its variables are not set");
+    needCluster();
     this.folder = folder;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
     }
     tests = List.of("--", "sh", "-c", smokeTest());
+  }
+
+  static void needCluster() throws IOException {
+    Needs.that(
+        Prerequisite.KUBERNETES,
+        System.getenv("KUBECONFIG") != null
+            && shell("kubectl --context " + CONTEXT + " get --raw /readyz").equals("ok"),
+        "the cluster of .ci/cluster is not up, or its variables are not set");
   }
 
   /** Returns the output of a line for the shell, without its errors. */

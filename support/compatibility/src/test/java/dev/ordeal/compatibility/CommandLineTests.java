@@ -104,6 +104,10 @@ class CommandLineTests {
     assertThat(registry.target(file.toString()).ports()).map(Port::number).contains(port);
   }
 
+  private static boolean isInShell(StringBuilder code, String name) {
+    return code.indexOf("${" + name + "}") >= 0 || code.indexOf("${" + name + ":-") >= 0;
+  }
+
   /** Finds a name that is gone; what each one does is tested with the code that reads it. */
   @Test
   void the_properties_and_variables_of_the_release_are_named_in_the_code() throws IOException {
@@ -119,7 +123,7 @@ class CommandLineTests {
     Release.tryEach(
         "properties.txt",
         name -> {
-          if (code.indexOf("\"" + name + "\"") < 0 && code.indexOf("${" + name + "}") < 0) {
+          if (code.indexOf("\"" + name + "\"") < 0 && !isInShell(code, name)) {
             throw new IllegalArgumentException("nothing reads it");
           }
         });

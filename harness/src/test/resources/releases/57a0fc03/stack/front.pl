@@ -1,0 +1,65 @@
+# Keeps notes in the service store. Its argument says what it does when a call to that one fails:
+#   correct   answers 502                  crashes   exits
+#   planted   confirms the write anyway    leaks     loses one of its five connections
+#   retries   confirms it, and writes it three seconds later
+#   waits     answers 502, and has no time-out
+#   limits    answers 502, and refuses a note that is written too often, and all after it
+#   wary      does the same, but only for notes that are new after one has gone missing
+# These answer 502 as well, and differ in how they start or stop:
+#   slow      takes 200 ms, and exits at its stop signal      drains   takes as long, and finishes first
+#   locks     migrates under a lock that a kill leaves behind  unlocks  migrates in spite of that lock
+use IO::Socket::INET;
+my ($variant) = @ARGV;
+my ($connections, $is_locked, $has_missed, %later, %writes, %old) = (5);
+$SIG{PIPE} = 'IGNORE';
+$SIG{ALRM} = sub { die "timed out\n" };
+
+sub store {
+  my ($method, $key, $value) = @_;
+  my @answer = eval {
+    alarm 2 if $variant ne 'waits';
+    my $store = IO::Socket::INET->new('store:8080') or die "no connection\n";
+    print $store "$method /$key HTTP/1.1\r\nContent-Length: " . length($value) . "\r\n\r\n$value";
+    join('', <$store>) =~ /^\S+ (\d+).*?\r\n\r\n(.*)/s or die "connection lost\n";
+    ($1, $2);
+  };
+  alarm 0;
+  warn "error: $method failed: $@" unless @answer;
+  return @answer;
+}
+
+sub answer {
+  my ($method, $key, $value) = @_;
+  $old{$key} = 1 unless $has_missed;
+  $is_locked ||= ($variant eq 'limits' || $variant eq 'wary' && $method eq 'PUT' && !$old{$key}) && ++$writes{$key} > 20;
+  return 503 if $connections == 0 || $is_locked;
+  store('PUT', $_, (delete $later{$_})->[1]) for grep { $later{$_}[0] <= time } keys %later;
+  my @answer = store($method, $key, $value);
+  $has_missed ||= @answer && $answer[0] == 404;
+  return @answer if @answer;
+  die "fatal: the store is gone\n" if $variant eq 'crashes';
+  $connections-- if $variant eq 'leaks';
+  $later{$key} = [time + 3, $value] if $variant eq 'retries' && $method eq 'PUT';
+  return $method eq 'PUT' && $variant =~ /planted|retries/ ? (200, $value) : 502;
+}
+
+if ($variant =~ /locks/) {
+  my $lock;
+  sleep 1 until (undef, $lock) = store('GET', 'lock', '');
+  die "fatal: the migration is locked\n" if $lock eq 'taken' && $variant eq 'locks';
+  store('PUT', 'lock', 'taken');
+  store('PUT', "table$_", 'created') for 1 .. 10;
+  store('PUT', 'lock', 'free');
+}
+
+my $server = IO::Socket::INET->new(LocalPort => 8000, Listen => 64, ReuseAddr => 1) or die $!;
+$SIG{TERM} = sub { $server->blocking(0) } if $variant eq 'drains';
+while (my $client = $server->accept) {
+  my ($method, $key) = <$client> =~ m{^(\w+) /notes/(\w+)} or next;
+  my ($length, $value) = (0, '');
+  while (<$client> =~ /^(\S+): (\S*)/) { $length = $2 if lc $1 eq 'content-length' }
+  read($client, $value, $length) == $length or next;
+  select(undef, undef, undef, 0.2) if $variant =~ /slow|drains/;
+  my ($status, $body) = answer($method, $key, $value);
+  printf $client "HTTP/1.1 %d OK\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s", $status, length $body, $body;
+}
