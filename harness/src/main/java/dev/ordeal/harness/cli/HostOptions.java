@@ -13,7 +13,7 @@ final class HostOptions {
       names = "--share",
       paramLabel = "NAMES",
       description =
-          "Your own resources that the stack may use and change: volumes, networks, paths or sockets on Docker; namespaces and external Services on Kubernetes.")
+          "Hosts that the stack may call thousands of times, and your own resources that it may use and change: volumes, networks, paths or sockets on Docker; namespaces and external Services on Kubernetes.")
   private String share;
 
   @Option(

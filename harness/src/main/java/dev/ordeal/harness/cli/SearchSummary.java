@@ -7,6 +7,7 @@ import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.search.ClusterSearch;
+import dev.ordeal.report.search.CallTable;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
@@ -33,7 +34,8 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
         FailureTable.of(
             ended.page(),
             notes,
-            List.of("", "result: " + result(), "tried: " + tried(), "next: " + next())),
+            List.of(
+                "", "result: " + result() + whyNoCalls(), "tried: " + tried(), "next: " + next())),
         UnaryOperator.identity());
   }
 
@@ -73,6 +75,11 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
             });
   }
 
+  /** Continues the title, which ends by saying that no call was broken. */
+  private String whyNoCalls() {
+    return search().whyNoCalls().isEmpty() ? "" : " (" + search().whyNoCalls() + ")";
+  }
+
   private String whyUnknown() {
     if (ended.unfit().isPresent()) {
       return "the stack cannot be judged, as said above";
@@ -92,6 +99,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
     }
     if (lacksCells()) {
       return "not every service has had the main faults";
+    }
+    if (new CallTable(search().calls()).isDoubtful()) {
+      return "a broken call has no verdict";
     }
     return search().count(FailureEntry.State.NOT_CHECKED) > 0
         ? "a known scenario could not be checked"

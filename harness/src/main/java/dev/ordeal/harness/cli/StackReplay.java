@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.recovery.real.RealTrial;
+import dev.ordeal.harness.recovery.real.ScenarioRun;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
@@ -72,19 +73,8 @@ record StackReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean 
 
   private RealTrial.Ended run(Scenario steps) throws TrialException, IOException {
     try (Heartbeat heartbeat = Heartbeat.start("still starting the stack", err::println)) {
-      return RealTrial.run(
-          steps,
-          new RealTrial.Guide() {
-            @Override
-            public void say(String words) {
-              err.println(words);
-            }
-
-            @Override
-            public void working(String activity) {
-              heartbeat.setStatus("still " + activity);
-            }
-          });
+      return ScenarioRun.run(
+          steps, err::println, activity -> heartbeat.setStatus("still " + activity));
     }
   }
 

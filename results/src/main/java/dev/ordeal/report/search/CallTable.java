@@ -52,8 +52,9 @@ public record CallTable(List<CallRow> rows) {
     return attempts(State.FAILED).count();
   }
 
-  boolean hasSuspicion() {
-    return findings(State.SUSPECTED) > 0;
+  /** Returns whether a call has no verdict. */
+  public boolean isDoubtful() {
+    return findings(State.SUSPECTED) + findings(State.UNCLEAR) > 0;
   }
 
   /** Returns one line such as {@code 212 broken in 9 requests: 1 failure; 40 left out}. */

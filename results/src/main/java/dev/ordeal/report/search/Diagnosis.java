@@ -50,6 +50,10 @@ public record Diagnosis(String title, String group, List<Line> lines, Symptom sy
     }
   }
 
+  public Diagnosis with(Line line) {
+    return new Diagnosis(title, group, Tried.both(lines, List.of(line)), symptom);
+  }
+
   /** Returns its observations, a line each. */
   public String text() {
     return lines.stream()

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * @param failedStart says why a fresh stack did not start or pass its tests; empty if all did
  * @param calls the calls of a stack on Docker, with what breaking each did
  * @param warnings what a stack has done wrong without failing; they never change the outcome
+ * @param whyNoCalls says why no call could be broken, although that was planned; else empty
  */
 public record SearchRecord(
     String name,
@@ -55,7 +56,8 @@ public record SearchRecord(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Phase> phases,
     @JsonSetter(nulls = Nulls.AS_EMPTY) String failedStart,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<CallRow> calls,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<FailureEntry> warnings) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<FailureEntry> warnings,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) String whyNoCalls) {
   /** The folder of searches in a run store. */
   public static final String FOLDER = "searches";
 
@@ -100,7 +102,7 @@ public record SearchRecord(
       List<String> notes) {
     this(
         name, command, known, ended, millis, failures, tried, errors, notes, List.of(), name,
-        List.of(), List.of(), "", List.of(), List.of());
+        List.of(), List.of(), "", List.of(), List.of(), "");
   }
 
   /** Returns the record of a search that has not run. */
@@ -128,7 +130,7 @@ public record SearchRecord(
             || lacksVerdicts()
             || !failedStart.isEmpty()
             || new RecoveryTable(recovery).isDoubtful()
-            || new CallTable(calls).hasSuspicion()
+            || new CallTable(calls).isDoubtful()
         ? Outcome.UNKNOWN
         : Outcome.PASSED;
   }
@@ -162,7 +164,10 @@ public record SearchRecord(
                   ? failures.isEmpty() ? "nothing found" : "nothing new"
                   : failures.isEmpty() ? "no failure" : "no new failure";
         };
-    return outcome + detail + (warnings.isEmpty() ? "" : ", " + warned);
+    return outcome
+        + detail
+        + (warnings.isEmpty() ? "" : ", " + warned)
+        + (whyNoCalls.isEmpty() ? "" : "; no call was broken");
   }
 
   /** The failures of a stack count once if they differ only in the kind of fault. */
@@ -194,6 +199,9 @@ public record SearchRecord(
     }
     suspected.ifPresent(parts::add);
     new RecoveryTable(recovery).untried().ifPresent(parts::add);
+    if (!whyNoCalls.isEmpty()) {
+      parts.add("no call was broken: " + whyNoCalls);
+    }
     parts.addAll(errors);
     if (!failedStart.isEmpty()) {
       parts.add(failedStart);
@@ -231,7 +239,8 @@ public record SearchRecord(
         phases,
         failedStart,
         calls,
-        warnings);
+        warnings,
+        whyNoCalls);
   }
 
   /**
@@ -279,7 +288,8 @@ public record SearchRecord(
                     each ->
                         warnings.stream()
                             .noneMatch(own -> own.expectation().equals(each.expectation())))
-                .toList()));
+                .toList()),
+        whyNoCalls.isEmpty() ? other.whyNoCalls : whyNoCalls);
   }
 
   private List<FailureEntry> acceptable() {

@@ -38,7 +38,8 @@ class SearchPageTests {
                 List.of(),
                 "",
                 List.of(),
-                List.of()),
+                List.of(),
+                ""),
             new RunStore(store).create("shop", Instant.EPOCH));
 
     page.write();

@@ -34,7 +34,7 @@ public interface CallTaps {
     /** Resets a recorded call for its client only, so that its service keeps working on it. */
     void detachClient();
 
-    /** Releases a held reply, or ends a call that was detached or {@link #send sent}. */
+    /** Releases a held reply, or ends a call that was detached. */
     void end();
   }
 
@@ -86,6 +86,8 @@ public interface CallTaps {
    */
   void hearCalls(boolean hears);
 
-  /** Sends a recorded request to a service of this copy, unless none of its containers runs. */
-  Optional<Handle> send(String service, int port, byte[] request, Observer observer);
+  /** Says which calls between the services the taps cannot see, if there may be any. */
+  default Optional<String> blindSpot() {
+    return Optional.empty();
+  }
 }

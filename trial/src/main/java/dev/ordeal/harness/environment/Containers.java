@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.nemesis.Evidence;
 import java.util.List;
@@ -82,6 +83,11 @@ public interface Containers {
    */
   default CallTaps taps(Optional<String> tests) {
     throw new UnsupportedOperationException("breaking a call needs Docker");
+  }
+
+  /** Returns the way out of a real copy of a stack. */
+  default Optional<Egress> egress() {
+    return Optional.empty();
   }
 
   /** Opens a way to these services that outlasts their faults. All of them must run. */

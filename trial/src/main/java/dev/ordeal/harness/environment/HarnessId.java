@@ -1,9 +1,11 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.installed.UserCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -52,7 +54,7 @@ public record HarnessId(long pid, String start, String host) {
 
   /** Returns whether the harness ran on this host and has ended. */
   public boolean isDead() {
-    return host.equals(thisHost()) && !startOf(pid).equals(Optional.of(start));
+    return host.equals(OWN.host) && !startOf(pid).equals(Optional.of(start));
   }
 
   @Override
@@ -81,8 +83,23 @@ public record HarnessId(long pid, String start, String host) {
   private static String thisHost() {
     String machine = read(Path.of("/etc/machine-id"));
     String name = read(Path.of("/proc/sys/kernel/hostname"));
-    byte[] all = String.join(" ", machine, name, pidNamespace()).getBytes(StandardCharsets.UTF_8);
+    byte[] all =
+        String.join(" ", (machine + name).isEmpty() ? storedId() : machine, name, pidNamespace())
+            .getBytes(StandardCharsets.UTF_8);
     return UUID.nameUUIDFromBytes(all).toString().substring(0, 8);
+  }
+
+  /** A system other than Linux has none of those files, and so all its machines would be alike. */
+  private static String storedId() {
+    Path file = UserCache.folder("machine-id");
+    String fresh = UUID.randomUUID().toString();
+    try {
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, fresh, StandardOpenOption.CREATE_NEW);
+      return fresh;
+    } catch (IOException existsOrCannotBeStored) {
+      return read(file).isEmpty() ? fresh : read(file);
+    }
   }
 
   private static String pidNamespace() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
@@ -26,6 +27,9 @@ public interface RealStack extends ServicesTarget {
 
   /** What the copies of a stack share while a search lasts. Thread-safe. */
   interface Copies extends AutoCloseable {
+    /** The {@link #obstacle} of a stack that uses something of the user's. */
+    String SHARED = "all copies would use the same resources from --share";
+
     /**
      * Returns the environment of one more copy.
      *
@@ -37,6 +41,21 @@ public interface RealStack extends ServicesTarget {
 
     /** Has each later copy run alone, and returns whether it then gets what earlier ones lacked. */
     boolean runAlone();
+
+    /** Says why there can be only one copy at a time, once the first has been launched. */
+    Optional<String> obstacle();
+
+    EgressPolicy egress();
+
+    /**
+     * Returns a sentence for each of Ordeal's changes to the stack that could make its tests fail.
+     */
+    List<String> hindrances();
+
+    /** Says what the copies so far leave behind. */
+    default List<String> leftBehind() {
+      return List.of();
+    }
 
     /** Returns whether a connection from this machine has outlasted a run of the tests. */
     boolean keepsClients();

@@ -9,12 +9,17 @@ import java.util.Optional;
  * <p>This type is internal.
  */
 public interface RequestSender extends AutoCloseable {
+  /** A request that is under way. */
+  interface Sent {
+    /** Closes its connection. */
+    void end();
+  }
+
   /**
    * Sends a request on a new connection, unless no container of the service runs. Its replicas take
    * turns. The observer hears {@code sent} once the request has been delivered.
    */
-  Optional<CallTaps.Handle> send(
-      String service, int port, byte[] request, CallTaps.Observer observer);
+  Optional<Sent> send(String service, int port, byte[] request, CallTaps.Observer observer);
 
   @Override
   void close();

@@ -18,6 +18,11 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
   /** With the pause before the next run, a suspicion still comes within a minute. */
   private static final Duration LATEST_SUSPICION = Duration.ofSeconds(40);
 
+  /**
+   * The runs in a fault, those that fail after it, the first that passes, and one for comparison.
+   */
+  private static final int FURTHER_RUNS = 6;
+
   /** Returns the time after which a run hangs. */
   public Duration runLimit() {
     return SLACK.plusNanos(3 * runNanos).truncatedTo(ChronoUnit.SECONDS);
@@ -36,6 +41,11 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
   /** Returns how long the runs of the tests take while a stack that works is watched. */
   public Duration runsOfWatch() {
     return Duration.ofNanos((Watch.usualRuns(runNanos) + 1) * runNanos);
+  }
+
+  /** Returns about how often the tests run for a cell that passes, with those for comparison. */
+  public int runsOfCell() {
+    return Watch.usualRuns(runNanos) + FURTHER_RUNS;
   }
 
   long longestWait() {

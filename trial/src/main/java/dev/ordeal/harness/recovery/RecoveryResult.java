@@ -205,6 +205,36 @@ public record RecoveryResult(
         .orElse(this);
   }
 
+  public RecoveryResult withSentence(String sentence) {
+    return new RecoveryResult(
+        outcome,
+        millis,
+        words + " " + sentence,
+        cause,
+        passedInFault,
+        runs,
+        settledMillis,
+        wrongItems,
+        items,
+        details);
+  }
+
+  /** Returns a failure with a further line in its diagnosis. */
+  public RecoveryResult with(Diagnosis.Line line) {
+    return with(
+        new Details(
+            details.stops,
+            details.diagnoses.stream().map(each -> each.with(line)).toList(),
+            details.output,
+            details.jobs,
+            details.caveats,
+            details.marks,
+            details.warnings,
+            details.brokenCalls,
+            details.impacts,
+            details.hadStandby));
+  }
+
   public RecoveryResult with(Details seen) {
     return new RecoveryResult(
         outcome, millis, words, cause, passedInFault, runs, settledMillis, wrongItems, items, seen);

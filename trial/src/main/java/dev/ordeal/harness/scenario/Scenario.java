@@ -401,6 +401,10 @@ public record Scenario(
     return injections();
   }
 
+  boolean breaksCalls() {
+    return steps().stream().anyMatch(WalkStep.BreakCall.class::isInstance);
+  }
+
   /** Returns whether its first step starts the stack. */
   public boolean interruptsStart() {
     return new Walk.Listed(steps(), true).interruptsStart();

@@ -70,7 +70,7 @@ public final class ScenarioText {
     boolean isStack = judge == Judge.TESTS;
     boolean stepsOnly = scenario.isWalk() && !scenario.hasTimedOperations();
     if (isStack) {
-      line(text, StackLine.WORD, settings(StackLine.of(plan)).strip());
+      line(text, StackLine.WORD, settings(StackLine.of(scenario)).strip());
     } else {
       targetAndWorkload(text, plan, stepsOnly);
     }

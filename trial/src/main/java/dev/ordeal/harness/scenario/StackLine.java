@@ -31,10 +31,15 @@ record StackLine(Map<String, Object> ofTarget, Map<String, Object> ofWorkload) {
     return line;
   }
 
-  static Map<String, Object> of(TrialPlan plan) {
+  static Map<String, Object> of(Scenario scenario) {
+    TrialPlan plan = scenario.plan();
     Map<String, Object> all = new LinkedHashMap<>(plan.target().settings().changes());
     all.remove(ComposeTarget.SERVING, all.get("services"));
     all.putAll(plan.workload().settings().changes());
+    if (scenario.breaksCalls()) {
+      String traffic = CommandWorkload.TRAFFIC.name();
+      all.put(traffic, plan.workload().settings().toJson().get(traffic));
+    }
     return all;
   }
 

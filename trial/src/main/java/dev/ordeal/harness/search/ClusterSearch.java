@@ -548,7 +548,8 @@ public final class ClusterSearch {
                     .or(failedStart::reasonOfCell)
                     .orElse(""),
                 List.of(),
-                warnings.entries()),
+                warnings.entries(),
+                ""),
             directory);
     page.write();
     progress.saved(page);

@@ -1,11 +1,13 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.HostAccess;
@@ -72,6 +74,12 @@ public record Commands(
     Map<String, Object> settings = new LinkedHashMap<>(space.target().settings().changes());
     settings.putAll(space.workload().settings().changes());
     settings.remove(ComposeTarget.ON_DOCKER);
+    if (RealStack.hostOf(space.target()).isPresent()) {
+      // A search has another default than a scenario, and must not forget traffic=off.
+      String traffic = CommandWorkload.TRAFFIC.name();
+      settings.put(traffic, space.workload().settings().toJson().get(traffic));
+      settings.remove(traffic, CommandWorkload.TRAFFIC.type().json().apply(TrafficMode.AUTO));
+    }
     ComposeTarget.asGiven(settings);
     ComposeTarget.RECORDED.forEach(settings::remove);
     settings.values().removeIf(HostAccess.ON_HOST::equals);

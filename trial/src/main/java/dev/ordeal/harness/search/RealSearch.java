@@ -1,17 +1,22 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.harness.environment.egress.Destination;
+import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.TrafficNote;
+import dev.ordeal.harness.recovery.real.EgressNotes;
 import dev.ordeal.harness.recovery.real.RealCells;
 import dev.ordeal.harness.recovery.real.RealPlace;
 import dev.ordeal.harness.recovery.table.Job;
@@ -54,6 +59,8 @@ import java.util.stream.Stream;
  * date.
  */
 final class RealSearch implements TablePlanner.Listener, TableRun.Host {
+  private static final long SAVE_NANOS = 1_000_000_000L;
+
   private record Settled(Cell cell, RecoveryResult result, boolean tookEffect) {}
 
   private final SearchPlan plan;
@@ -78,6 +85,15 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   private RecoveryTally tally;
   private TablePlanner planner;
   private RealPlace place;
+  private final EgressNotes egress;
+
+  /** The cells that the planner has got. */
+  private List<Cell> planned = List.of();
+
+  /** How many connections had left when the page was last saved. */
+  private long savedLeft;
+
+  private long savedNanos;
 
   RealSearch(SearchPlan plan, SearchProgress progress, BooleanSupplier interrupted)
       throws IOException {
@@ -100,6 +116,7 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
               room = OptionalInt.of(1);
             });
     copies = target.copies(isAlone());
+    egress = new EgressNotes(copies.egress());
     begin();
     failures = new RealFailures(plan);
     directory = plan.createDirectory();
@@ -113,14 +130,11 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   /** Begins the table, or begins it again. Only the failures that were confirmed stay. */
   private void begin() {
     traffic.clear();
-    trials = RealCells.of(plan.space(), target, plan.shard(), plan.step(), notes::add);
-    tally = new RecoveryTally(trials);
-    settled.removeIf(
-        each -> !each.result().outcome().isFailure() || !trials.cells().contains(each.cell()));
-    settled.forEach(this::count);
+    count(RealCells.of(plan.space(), target, plan.shard(), plan.step(), notes::add));
     List<Cell> cells =
         new ArrayList<>(RealCells.inOrder(trials, target, plan.bounds().seeds(), hasTimeLimit()));
     settled.forEach(each -> cells.remove(each.cell()));
+    planned = cells;
     planner =
         new TablePlanner(
             trials,
@@ -184,8 +198,8 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   }
 
   /**
-   * Begins the table again if a service has turned out to be a job, or if traffic or copies may be
-   * the cause.
+   * Begins the table again if a service has turned out to be a job, or if the closed way out,
+   * traffic or copies may be the cause.
    */
   private boolean beginsAgain(TableRun.Unfit unfit) {
     Optional<? extends RealStack> withJobs =
@@ -195,8 +209,13 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
             .flatMap(each -> each.fallback().stream())
             .findFirst()
             .filter(any -> unfit.result().outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS);
+    Optional<EgressPolicy.Retry> retry =
+        withJobs.isEmpty() ? copies.egress().retry() : Optional.empty();
     if (withJobs.isPresent()) {
       target = withJobs.get();
+    } else if (retry.isPresent()) {
+      useTraffic(workload);
+      progress.say(egress.of(retry.get()));
     } else if (milder.isPresent()) {
       lowerTraffic(milder.get(), unfit.result());
     } else if (unfit.wasAmongCopies() && mayBeDisturbed(unfit.result())) {
@@ -244,8 +263,18 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   /** The traffic gets another chance, since lowering it has not helped. */
   private void useOneCopy(String why) {
     useTraffic(plan.space().workload());
+    copies.egress().undoUselessOpening();
     room = OptionalInt.of(1);
     note(RealPlace.oneCopy(why));
+  }
+
+  /** Begins the tally of these cells, with the failures that were confirmed before. */
+  private void count(RecoveryTrials table) {
+    trials = table;
+    tally = new RecoveryTally(trials);
+    settled.removeIf(
+        each -> !each.result().outcome().isFailure() || !trials.cells().contains(each.cell()));
+    settled.forEach(this::count);
   }
 
   private void count(TableRun.Unfit unfit) {
@@ -312,6 +341,31 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
     progress.say("note: " + words);
   }
 
+  @Override
+  public void started(Baseline baseline) {
+    copies.egress().unaskedCall().ifPresent(this::leaveOutFirstStarts);
+    long cells = planned.stream().filter(trials.cells()::contains).count();
+    // The first copy is watched without a fault, and the last shows that the tests can fail.
+    String runs =
+        "about "
+            + Phrases.count((cells + 2) * baseline.runsOfCell(), "time")
+            + (plan.space().breaksCalls() ? ", plus up to 40 for each call between services" : "");
+    String words = egress.beforeFaults(workload.settings().get(CommandWorkload.TRAFFIC), runs);
+    if (!notes.contains(words)) {
+      noteTraffic(words);
+    }
+    copies.leftBehind().forEach(each -> progress.say("note: " + each));
+  }
+
+  private void leaveOutFirstStarts(Destination call) {
+    String why = "the stack may call the outside as it starts, from " + call.words();
+    RecoveryTrials rest =
+        trials.without(cell -> Optional.of(why).filter(any -> cell.isFirstStart()));
+    rest.leftOut().stream().skip(trials.leftOut().size()).forEach(this::note);
+    planner.leaveOutFirstStarts();
+    count(rest);
+  }
+
   /** Each copy measures its own traffic, and the first speaks for all unless another has none. */
   @Override
   public void sends(TrafficNote begun) {
@@ -324,6 +378,10 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   @Override
   public void working(String activity) {
     progress.working(activity);
+    // Ctrl-C prints the page as it was last saved.
+    if (egress.left() != savedLeft && System.nanoTime() - savedNanos > SAVE_NANOS) {
+      changed();
+    }
   }
 
   @Override
@@ -356,6 +414,8 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   }
 
   private SearchPage save(boolean hasEnded, List<String> errors) throws IOException {
+    savedLeft = egress.left();
+    savedNanos = System.nanoTime();
     SortedMap<String, Long> faults = new TreeMap<>();
     settled.forEach(each -> faults.merge(each.cell().fault().fault(), 1L, Long::sum));
     List<CallRow> calls = planner.calls().rows();
@@ -381,7 +441,13 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
                     List.of(),
                     List.of()),
                 errors,
-                Stream.of(notes, planner.notes(), planner.calls().notes())
+                Stream.of(
+                        notes,
+                        planner.notes(),
+                        planner.calls().notes(),
+                        copies.leftBehind(),
+                        egress.tally().map(words -> hasEnded ? words : "so far, " + words).stream()
+                            .toList())
                     .flatMap(Collection::stream)
                     .toList(),
                 RecoveryCell.merged(tally.table().cells(), planner.suspicions()),
@@ -390,7 +456,8 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
                 List.of(),
                 tally.failedStart().orElse(""),
                 calls,
-                warnings.entries()),
+                warnings.entries(),
+                planner.calls().obstacle().orElse("")),
             directory);
     page.write();
     progress.saved(page);

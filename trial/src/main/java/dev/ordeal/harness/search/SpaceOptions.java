@@ -120,7 +120,7 @@ public record SpaceOptions(
     }
     Map<String, Object> ofStack = new TreeMap<>();
     Settings limits =
-        new CommandWorkload().settings().with(CommandWorkload.TRAFFIC, TrafficMode.REQUESTS);
+        new CommandWorkload().settings().with(CommandWorkload.TRAFFIC, TrafficMode.AUTO);
     List<String> names =
         Stream.of(
                 List.of(ComposeTarget.TESTS),

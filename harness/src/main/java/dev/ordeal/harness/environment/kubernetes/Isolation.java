@@ -3,9 +3,13 @@ package dev.ordeal.harness.environment.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.harness.environment.egress.SharedHosts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -75,6 +79,13 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
       Pattern.compile(
           "(?<![a-z0-9-])(?!kubernetes\\.default\\.|kube-dns\\.)[a-z0-9-]++\\.([a-z0-9-]++)\\.svc\\b");
 
+  /**
+   * The last two labels of a name, which the cluster may resolve as a Service and its namespace.
+   */
+  private static final Pattern SHORT_ADDRESS =
+      Pattern.compile(
+          "(?<![a-z0-9-])(?!kubernetes\\.default\\b|kube-dns\\.)([a-z0-9-]++)\\.([a-z0-9-]++)(?!_|\\.[a-z0-9])");
+
   private static final List<String> PUBLISHING_FIELDS =
       List.of(
           "type",
@@ -111,6 +122,10 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
   List<String> changes() {
     List<String> notes = new ArrayList<>();
     note(notes, each -> LEFT_OUT.contains(each.kind()), "the copies leave out %s");
+    note(
+        notes,
+        each -> each.is("CronJob") && each.phase() != Manifest.Phase.NEVER,
+        "the copies suspend the schedule of %s");
     note(notes, Isolation::isPublished, "the copies do not publish %s outside the cluster");
     note(
         notes,
@@ -147,6 +162,9 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
     if (isPublished(own)) {
       own.json().withObjectProperty("spec").remove(PUBLISHING_FIELDS);
       own.json().at("/spec/ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
+    }
+    if (own.is("CronJob")) {
+      own.json().withObjectProperty("spec").put("suspend", true);
     }
     if (own.podSpec() instanceof ObjectNode spec) {
       spec.remove(List.of("priorityClassName", "priority"));
@@ -201,12 +219,47 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
         .map(address -> address.group(1))
         .filter(other -> !other.equals(namespace) && !shared.contains(other))
         .distinct()
-        .forEach(
-            other ->
-                found.add(
-                    "%s has an address in the namespace %s, which would get the copy's writes: use the Service's short name, or allow that with --share %2$s"
-                        .formatted(manifest.id(), other)));
+        .forEach(other -> found.add(addressIn(other, manifest)));
     return found.build();
+  }
+
+  private static String addressIn(String other, Manifest manifest) {
+    return "%s has an address in the namespace %s, which would get the copy's writes: use the Service's short name, or allow that with --share %2$s"
+        .formatted(manifest.id(), other);
+  }
+
+  /**
+   * Says so if an address such as {@code postgres.prod} leads to another namespace. Only the
+   * cluster can tell that from the name of a file or a setting.
+   *
+   * @param mayExist tests a Service and its namespace
+   */
+  Optional<String> shortAddress(BiPredicate<String, String> mayExist) {
+    return kept()
+        .flatMap(
+            manifest ->
+                Stream.concat(
+                        texts(manifest.json()),
+                        ManifestFiles.secretValues(manifest).values().stream())
+                    .flatMap(text -> SHORT_ADDRESS.matcher(text.toLowerCase(Locale.ROOT)).results())
+                    .filter(
+                        name ->
+                            !shared.contains(name.group(2))
+                                && !new SharedHosts(shared).mentions(name.group()))
+                    .filter(name -> mayExist.test(name.group(1), name.group(2)))
+                    .map(
+                        name ->
+                            addressIn(name.group(2), manifest)
+                                + " (the address is "
+                                + name.group()
+                                + ")"))
+        .findFirst();
+  }
+
+  private static Stream<String> texts(JsonNode json) {
+    return json.isTextual()
+        ? Stream.of(json.asText())
+        : json.valueStream().flatMap(Isolation::texts);
   }
 
   private Stream<String> ofVolumes(Manifest manifest) {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,13 @@ record Kubectl(String context, String namespace) {
       result = run("get", "--raw", path);
     }
     return Tool.json(result.orThrow("read " + path)).path("items").valueStream().toList();
+  }
+
+  /** Returns the object at a path of the API, unless it is missing or the user may not read it. */
+  Optional<JsonNode> read(String path) {
+    return Optional.of(run("get", "--raw", path))
+        .filter(Tool.Result::isOk)
+        .map(result -> Tool.json(result.output()));
   }
 
   List<Pod> pods() {

@@ -7,7 +7,10 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.harness.environment.egress.EgressPolicy;
+import dev.ordeal.harness.environment.egress.SharedHosts;
 import dev.ordeal.harness.environment.local.HostProcess;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.workload.settings.Nearest;
@@ -18,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The copies of a stack in the cluster of one context. */
 final class KubernetesCopies implements RealStack.Copies {
@@ -38,12 +42,15 @@ final class KubernetesCopies implements RealStack.Copies {
   private final KubernetesTarget target;
   private final String context;
   private final List<KubernetesDeployment> started = new ArrayList<>();
+  private final EgressPolicy egress = new EgressPolicy();
+  private final LastingDisks disks = new LastingDisks();
   private Optional<LocalPorts> ports = Optional.empty();
   private Optional<Duration> firstStart = Optional.empty();
 
   KubernetesCopies(KubernetesTarget target, String context) {
     this.target = target;
     this.context = context;
+    egress.cannotSee("it runs on Kubernetes");
   }
 
   /** Checks the context and the user's rights once, and then takes the ports. */
@@ -84,6 +91,11 @@ final class KubernetesCopies implements RealStack.Copies {
                 .formatted(context, verb));
       }
     }
+    Optional<String> address =
+        target.isolation().shortAddress(new OtherServices(kubectl)::mayExist);
+    if (address.isPresent()) {
+      throw EnvironmentException.refusal(address.get());
+    }
   }
 
   @Override
@@ -113,7 +125,9 @@ final class KubernetesCopies implements RealStack.Copies {
       public Deployment launch(Target same, ClusterPlan plan, LaunchProgress progress)
           throws EnvironmentException {
         return start(
-            new KubernetesDeployment(target, context, startLimit, prepare()), startLimit, progress);
+            new KubernetesDeployment(target, context, startLimit, prepare(), egress, disks),
+            startLimit,
+            progress);
       }
 
       @Override
@@ -157,6 +171,33 @@ final class KubernetesCopies implements RealStack.Copies {
   private synchronized void add(KubernetesDeployment copy, Duration start) {
     started.add(copy);
     firstStart = firstStart.or(() -> Optional.of(start));
+  }
+
+  @Override
+  public Optional<String> obstacle() {
+    return target.host().flatMap(HostAccess::shared).stream()
+        .flatMap(names -> Stream.of(names.split(" *, *", -1)))
+        .filter(name -> !SharedHosts.isHost(name))
+        .findAny()
+        .map(any -> SHARED);
+  }
+
+  @Override
+  public EgressPolicy egress() {
+    return egress;
+  }
+
+  @Override
+  public List<String> hindrances() {
+    return target.isolation().all().stream()
+        .filter(each -> each.is("CronJob") && !target.isTest(each))
+        .map(each -> "Ordeal has suspended " + each.id() + ", which the tests may wait for.")
+        .toList();
+  }
+
+  @Override
+  public List<String> leftBehind() {
+    return disks.notes();
   }
 
   @Override

@@ -11,6 +11,8 @@ import dev.ordeal.harness.environment.RealTimeLoop;
 import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.egress.Egress;
+import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.environment.local.HostProcess;
 import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.nemesis.Cluster;
@@ -46,6 +48,8 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
 
   private final KubernetesTarget target;
   private final LocalPorts ports;
+  private final Egress egress;
+  private final LastingDisks disks;
   private final Namespace namespace;
   private final Kubectl kubectl;
   private final PodWaits waits;
@@ -64,7 +68,14 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
   private long installedNanos;
 
   KubernetesDeployment(
-      KubernetesTarget target, String context, Duration startLimit, LocalPorts ports) {
+      KubernetesTarget target,
+      String context,
+      Duration startLimit,
+      LocalPorts ports,
+      EgressPolicy egress,
+      LastingDisks disks) {
+    this.egress = new Egress(egress, System::nanoTime, /* mayOpen= */ false);
+    this.disks = disks;
     this.target = target;
     this.ports = ports;
     namespace = Namespace.fresh(context);
@@ -98,7 +109,8 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
     } catch (ClusterException e) {
       throw EnvironmentException.neverReady(e.getMessage());
     }
-    routes = Optional.of(new ServiceRoutes(kubectl, relay.get(), target.servicePorts()));
+    disks.look(kubectl);
+    routes = Optional.of(new ServiceRoutes(kubectl, relay.get().client(), target.servicePorts()));
     for (Workload each : target.workloads()) {
       List<String> exec =
           List.of("exec", each.reference(), "--container=" + each.mainContainer(), "--");
@@ -199,6 +211,11 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
   @Override
   public RequestSender sender(Set<String> services) {
     return routes.orElseThrow();
+  }
+
+  @Override
+  public Optional<Egress> egress() {
+    return Optional.of(egress);
   }
 
   @Override
@@ -327,6 +344,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
     relay.ifPresent(Relay::close);
     relay = Optional.empty();
     try {
+      disks.look(kubectl);
       namespace.remove();
     } finally {
       WorkDirectory.deleteIfPresent(directory.orElse(null));

@@ -74,7 +74,8 @@ final class KubernetesSettings {
       return suite(
           List.of(StackSettings.command(TESTS, value, host, isWorkload)), "your command in a pod");
     }
-    List<Manifest> runnable = all.stream().filter(each -> each.is("Job", "Pod")).toList();
+    List<Manifest> runnable =
+        all.stream().filter(each -> each.is("Job", "CronJob", "Pod")).toList();
     List<Manifest> chosen =
         runnable.stream()
             .filter(

@@ -169,8 +169,12 @@ public final class KubernetesTarget implements RealStack {
     return isolation(namespace).checked().objects();
   }
 
+  Isolation isolation() {
+    return isolation;
+  }
+
   boolean isTest(Manifest manifest) {
-    return manifest.is("Job", "Pod")
+    return manifest.is("Job", "CronJob", "Pod")
         && suite.checks().contains(new TestSuite.Command(manifest.name(), List.of()));
   }
 

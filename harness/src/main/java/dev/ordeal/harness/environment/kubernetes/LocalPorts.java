@@ -17,6 +17,12 @@ final class LocalPorts implements AutoCloseable {
   LocalPorts(List<ServicePort> ports) throws IOException, EnvironmentException {
     relay = new PortRelay();
     for (ServicePort each : ports) {
+      if (!PortRelay.mayHold(each.local())) {
+        relay.close();
+        throw EnvironmentException.refusal(
+            "--port: your user may not listen on port %s: choose one above 1023"
+                .formatted(each.local()));
+      }
       if (relay.hold(List.of(each.local()), /* isUdp= */ false).isEmpty()) {
         relay.close();
         throw EnvironmentException.refusal(

@@ -5,7 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.harness.installed.UserCache;
 import dev.ordeal.history.text.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +36,14 @@ record Namespace(Kubectl kubectl) implements Leftover {
     return kubectl.namespace();
   }
 
-  void create() {
+  /** Two machines can have the same id, but only the one that has made a copy has this file. */
+  private Path marker() {
+    return UserCache.folder("namespaces").resolve(name());
+  }
+
+  void create() throws IOException {
+    Files.createDirectories(marker().getParent());
+    Files.createFile(marker());
     ObjectNode json = Json.JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Namespace");
     ObjectNode metadata = json.putObject("metadata").put("name", name());
     metadata.putObject("labels").put(LABEL, name());
@@ -67,7 +78,8 @@ record Namespace(Kubectl kubectl) implements Leftover {
               .filter(
                   id ->
                       !id.equals(HarnessId.own())
-                          && (id.isDead() || Relay.wasAbandoned(each.kubectl)))
+                          && ((id.isDead() && Files.exists(each.marker()))
+                              || Relay.wasAbandoned(each.kubectl)))
               .isPresent()) {
         found.add(each);
       }
@@ -90,6 +102,11 @@ record Namespace(Kubectl kubectl) implements Leftover {
     Tool.Result result = Optional.of(delete.get()).filter(Tool.Result::isOk).orElseGet(delete);
     if (!result.isOk()) {
       throw new EnvironmentException("cannot delete the " + words() + ": " + result.error());
+    }
+    try {
+      Files.deleteIfExists(marker());
+    } catch (IOException e) {
+      throw new EnvironmentException("cannot delete " + marker() + ": " + e.getMessage(), e);
     }
     if (exists(selector)) {
       kubectl.run("delete", "pods", "--all", "--grace-period=1", "--wait=false");

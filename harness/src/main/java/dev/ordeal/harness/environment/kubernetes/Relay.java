@@ -5,21 +5,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.target.HostPort;
-import dev.ordeal.history.text.Resources;
+import dev.ordeal.harness.environment.RelayClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A pod from which connections reach the Services of a copy, as those of any other client in the
@@ -28,9 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Relay implements AutoCloseable {
   static final String POD = "ordeal-relay";
   static final String IMAGE = "debian:bookworm-slim";
-  private static final String PROGRAM = Resources.text(Relay.class, "relay.pl");
+
   private static final int PING_SECONDS = 20;
-  private static final HexFormat HEX = HexFormat.of();
 
   /** The pod ends ten minutes after the last ping, which shows others that its harness is gone. */
   private static final String MANIFEST =
@@ -46,43 +40,10 @@ final class Relay implements AutoCloseable {
          "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true, "capabilities": {"drop": ["ALL"]}}}]}}
       """;
 
-  /** Hears what happens to one connection. It must not block. */
-  interface Listener {
-    default void opened() {}
-
-    void received(byte[] bytes);
-
-    /** Hears that the server has closed its end, or that the connection was refused or reset. */
-    void ended(boolean isReset);
-  }
-
-  /** A connection. Bytes can be sent before it is open. */
-  final class Connection {
-    private final String id;
-
-    private Connection(String id) {
-      this.id = id;
-    }
-
-    void send(byte[] bytes) {
-      tell("data " + id + " " + HEX.formatHex(bytes));
-    }
-
-    void endOutput() {
-      tell("shut " + id);
-    }
-
-    void close() {
-      listeners.remove(id);
-      tell("close " + id);
-    }
-  }
-
   private final Process process;
   private final CompletableFuture<String> errors;
   private final CompletableFuture<Boolean> isReady = new CompletableFuture<>();
-  private final Map<String, Listener> listeners = new ConcurrentHashMap<>();
-  private final AtomicLong ids = new AtomicLong();
+  private final RelayClient client = new RelayClient(this::tell);
   private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
   private Relay(Process process) {
@@ -106,7 +67,8 @@ final class Relay implements AutoCloseable {
     Relay relay =
         new Relay(
             Tool.start(
-                kubectl.command(List.of("exec", "--stdin", POD, "--", "perl", "-e", PROGRAM))));
+                kubectl.command(
+                    List.of("exec", "--stdin", POD, "--", "perl", "-e", RelayClient.PROGRAM))));
     if (!relay.isReady.completeOnTimeout(false, 1, TimeUnit.MINUTES).join()) {
       relay.close();
       throw new ClusterException("the relay does not start: " + relay.lastError() + advice);
@@ -120,11 +82,8 @@ final class Relay implements AutoCloseable {
     return pod.isOk() && Pod.of(Tool.json(pod.output())).hasSucceeded();
   }
 
-  Connection connect(HostPort server, Listener listener) {
-    String id = Long.toString(ids.incrementAndGet());
-    listeners.put(id, listener);
-    tell("open " + id + " " + server.host() + " " + server.port());
-    return new Connection(id);
+  RelayClient client() {
+    return client;
   }
 
   private void tell(String line) {
@@ -166,15 +125,8 @@ final class Relay implements AutoCloseable {
   private void hear(String[] words) {
     if (words.length == 1) {
       isReady.complete(true);
-      return;
-    }
-    Listener listener = listeners.get(words[1]);
-    if (listener != null) {
-      switch (words[0]) {
-        case "open" -> listener.opened();
-        case "data" -> listener.received(HEX.parseHex(words[2]));
-        default -> listener.ended(words[0].equals("reset"));
-      }
+    } else {
+      client.hear(words);
     }
   }
 

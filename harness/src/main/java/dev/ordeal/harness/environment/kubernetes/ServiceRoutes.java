@@ -2,6 +2,7 @@ package dev.ordeal.harness.environment.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.environment.RelayClient;
 import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.environment.local.link.PortRelay;
 import dev.ordeal.harness.target.HostPort;
@@ -24,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  * way, and can send them again. Calls between services stay unseen. Thread-safe.
  */
 final class ServiceRoutes implements CallTaps, RequestSender {
-  private final Relay relay;
+  private final RelayClient relay;
   private final Map<ServicePort, ServerSocket> entrances = new HashMap<>();
 
   /** The cluster IP of each Service that has one. A look-up by name would hold up the relay. */
@@ -33,7 +34,7 @@ final class ServiceRoutes implements CallTaps, RequestSender {
   private volatile Listener listener = (call, caller, beginning) -> Decision.PASS;
   private volatile boolean isAttached;
 
-  ServiceRoutes(Kubectl kubectl, Relay relay, List<ServicePort> ports) throws IOException {
+  ServiceRoutes(Kubectl kubectl, RelayClient relay, List<ServicePort> ports) throws IOException {
     this.relay = relay;
     for (JsonNode service : kubectl.list(kubectl.path("services"))) {
       Optional.of(service.at("/spec/clusterIP").asText("None"))
@@ -69,11 +70,11 @@ final class ServiceRoutes implements CallTaps, RequestSender {
     }
   }
 
-  private Relay.Connection connect(String service, int port, Relay.Listener follower) {
-    return relay.connect(new HostPort(addresses.getOrDefault(service, service), port), follower);
+  private HostPort server(String service, int port) {
+    return new HostPort(addresses.getOrDefault(service, service), port);
   }
 
-  private record Call(String service, int port, boolean isFirst, Relay.Connection connection)
+  private record Call(String service, int port, boolean isFirst, RelayClient.Connection connection)
       implements Handle {
     @Override
     public void detachClient() {
@@ -91,7 +92,7 @@ final class ServiceRoutes implements CallTaps, RequestSender {
   }
 
   /** One connection of the tests. A request is what they send at first, or after a reply. */
-  private final class TestConnection implements Runnable, Relay.Listener {
+  private final class TestConnection implements Runnable, RelayClient.Listener {
     private final Socket socket;
     private final ServicePort port;
     private volatile Observer observer = Decision.PASS.observer();
@@ -109,7 +110,7 @@ final class ServiceRoutes implements CallTaps, RequestSender {
 
     @Override
     public void run() {
-      Relay.Connection connection = connect(port.service(), port.port(), this);
+      RelayClient.Connection connection = relay.connect(server(port.service(), port.port()), this);
       try (socket) {
         socket.setTcpNoDelay(true);
         byte[] buffer = new byte[1 << 16];
@@ -173,29 +174,8 @@ final class ServiceRoutes implements CallTaps, RequestSender {
   }
 
   @Override
-  public Optional<Handle> send(String service, int port, byte[] request, Observer observer) {
-    Relay.Connection connection =
-        connect(
-            service,
-            port,
-            new Relay.Listener() {
-              @Override
-              public void opened() {
-                observer.sent(new byte[0]);
-              }
-
-              @Override
-              public void received(byte[] bytes) {
-                observer.answered(bytes);
-              }
-
-              @Override
-              public void ended(boolean isReset) {
-                observer.closed(/* byCaller= */ false);
-              }
-            });
-    connection.send(request);
-    return Optional.of(new Call(service, port, /* isFirst= */ true, connection));
+  public Optional<Sent> send(String service, int port, byte[] request, Observer observer) {
+    return Optional.of(relay.send(server(service, port), request, observer));
   }
 
   @Override

@@ -53,6 +53,10 @@ final class CallBreaker {
   private Urgency urgency = Urgency.HIGH;
   private boolean isByPosition;
   private boolean waitedWithoutLimit;
+
+  /** A write whose effect the tests have missed, by a request that must not be sent again. */
+  private Optional<MissedEffect> unchecked = Optional.empty();
+
   private int hits;
   private int runs;
   private int resends;
@@ -146,6 +150,10 @@ final class CallBreaker {
             .filter(ended -> ended.tests().testError().isPresent())
             .filter(any -> step.way() != CallFault.HOLD_REPLY && step.runs() == 1)
             .flatMap(ended -> MissedEffect.in(ended.run(), recorder.usual()));
+    if (missed.filter(effect -> !recorder.resender().allows(effect.read())).isPresent()) {
+      unchecked = missed.filter(effect -> !effect.mayBeOutage());
+      missed = Optional.empty();
+    }
     Runnable repeat = () -> resendIntoFault(MISSES, scheduler.now() + LONGEST_RESENDS_NANOS, then);
     if (missed.filter(effect -> !effect.mayBeOutage()).isPresent()) {
       // Further requests could bring the effect about, or change what the read gets.
@@ -195,7 +203,7 @@ final class CallBreaker {
   /** A request without an answer has met a crash or a hang, which need no repetition. */
   private void resendIntoFault(int tries, long untilNanos, Runnable then) {
     Optional<Exchange> request =
-        request().filter(each -> each.isRepeatable() && each.answer().isPresent());
+        request().filter(each -> recorder.resender().allows(each) && each.answer().isPresent());
     if (request.isEmpty()
         || tries == 0
         || resends >= step.resends()
@@ -243,7 +251,13 @@ final class CallBreaker {
 
   /** Judges the fault, once the rule of recovery has this result. */
   void judge(RecoveryResult result, RecoveryRule rule, Consumer<RecoveryResult> then) {
-    if (result.outcome().isPass()) {
+    if (result.outcome().isPass() && unchecked.isPresent()) {
+      then.accept(
+          RecoveryResult.of(
+              Outcome.UNCLEAR,
+              "%s, but then %s. The write may be lost or only late, and Ordeal may not send that request again to find out."
+                  .formatted(fateOf(unchecked.get().write()), unchecked.get().words())));
+    } else if (result.outcome().isPass()) {
       judgeEffect(result, then);
     } else if (hits == 0) {
       then.accept(unclear("The tests failed although the call was not broken.", result));

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.CallMap;
@@ -48,8 +50,7 @@ final class CallSteps {
                 third -> {
                   recorder.usual().learn(second);
                   recorder.usual().learn(third);
-                  map = Optional.of(CallMap.of(second, third));
-                  then.accept(map.get());
+                  finish(CallMap.of(second, third), third, then, failed);
                 },
                 failed);
     record(
@@ -58,6 +59,23 @@ final class CallSteps {
           record(thirdRun, failed);
         },
         failed);
+  }
+
+  private void finish(
+      CallMap seen, RecordedRun last, Consumer<CallMap> then, Consumer<String> failed) {
+    Optional<String> blindSpot = recorder.blindSpot();
+    if (seen.entries().isEmpty() && blindSpot.isPresent()) {
+      failed.accept(Phrases.capitalized(blindSpot.get()) + ".");
+      return;
+    }
+    try {
+      recorder.resender().open(last);
+    } catch (EnvironmentException e) {
+      failed.accept("Ordeal cannot send the requests of the tests again: " + e.getMessage() + ".");
+      return;
+    }
+    map = Optional.of(blindSpot.map(seen::withRemark).orElse(seen));
+    then.accept(map.get());
   }
 
   private void record(Consumer<RecordedRun> then, Consumer<String> failed) {

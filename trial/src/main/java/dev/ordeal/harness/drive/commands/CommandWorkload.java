@@ -59,7 +59,7 @@ public record CommandWorkload(Settings settings) implements Unlisted {
           "traffic",
           ValueType.oneOf(TrafficMode.class),
           TrafficMode.OFF,
-          "What Ordeal sends during a fault on Docker or Kubernetes: the requests of your tests (the default in a search), only their reads, a run of the tests, or nothing");
+          "Which requests of your tests Ordeal sends again on Docker or Kubernetes: all that cannot lead outside (auto, the default in a search), also writes where it cannot see the way out, only reads, or none; with tests, a run of them meets each fault");
 
   public CommandWorkload() {
     this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT, DOUBLES, NO_DOWNTIME, STRICT, TRAFFIC));

@@ -49,6 +49,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   private TrafficSource source;
   private FaultTraffic traffic;
   private FaultMoments moments;
+  private EgressCheck egress;
 
   /** Present from the beginning of an interrupted start until the tests have passed. */
   private Optional<FirstStart> firstStart = Optional.empty();
@@ -111,6 +112,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     source = new TrafficSource(trial, mode, runs, listener.coordinator());
     traffic = new FaultTraffic(trial.scheduler(), source, evidence);
     moments = new FaultMoments(trial, evidence, traffic, runs, this::ranInFault);
+    egress = new EgressCheck(trial, source.recorder());
     if (interruptsStart) {
       driver.beginFaults(walk);
       return;
@@ -118,7 +120,13 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     start(
         result -> {
           if (result.outcome().isPass()) {
-            beginTraffic(() -> started(() -> driver.beginFaults(walk)));
+            egress.started(
+                settings.get(CommandWorkload.TRAFFIC),
+                allowed -> {
+                  runs.resender().setMode(allowed);
+                  beginTraffic(() -> started(() -> driver.beginFaults(walk)));
+                },
+                this::endUnfit);
           } else {
             end(result);
           }
@@ -136,6 +144,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
         new SetupRule(now(), limit),
         result -> {
           runs.endSetup();
+          egress.endSetup();
           if (result.outcome().isPass()) {
             start(then);
           } else {
@@ -145,6 +154,9 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
   }
 
   private void beginTraffic(Runnable then) {
+    if (!listener.wantsTraffic()) {
+      source.skip();
+    }
     long beganNanos = now();
     source.begin(
         beside -> {
@@ -166,7 +178,8 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     firstStart = Optional.empty();
     Runnable faults = () -> amidWrites(then);
     items.ifPresentOrElse(
-        clients -> clients.learn(unfit -> unfit.ifPresentOrElse(this::endUnfit, faults)), faults);
+        clients -> clients.learn(unfit -> unfit.ifPresentOrElse(this::endWithUnfitItems, faults)),
+        faults);
   }
 
   @Override
@@ -372,6 +385,11 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     }
   }
 
+  private void endWithUnfitItems(String why) {
+    egress.itemsFail();
+    endUnfit(why);
+  }
+
   private void endUnfit(String why) {
     end(RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, why));
   }
@@ -535,10 +553,12 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
         urgency,
         () -> {
           calls.ifPresent(CallSteps::checking);
+          egress.runBegins();
           recorder.ifPresent(TrafficRecorder::runBegins);
         },
         run -> {
           calls.ifPresent(each -> each.checked(run));
+          egress.ran(run);
           recorder.ifPresent(each -> each.ran(run));
           firstStart.ifPresent(each -> each.observed(run));
           evidence.timeline().ran(run);
@@ -549,8 +569,10 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
 
   private RecoveryResult tell(RecoveryResult plain) {
     RecoveryResult result =
-        evidence.complete(
-            plain, newSteps(), soundNanos, items, brokenCall().map(CallBreaker::seen));
+        egress.explain(
+            evidence.complete(
+                plain, newSteps(), soundNanos, items, brokenCall().map(CallBreaker::seen)),
+            mayGoOn);
     calls.ifPresent(CallSteps::markJudged);
     moments.judged();
     listener.decided(result, trial.recorder().effectiveFaults() > soundFaults);

@@ -7,6 +7,7 @@ import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.CallNames;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
+import dev.ordeal.harness.recovery.calls.Resender;
 import dev.ordeal.harness.recovery.calls.UsualAnswers;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.Optional;
@@ -41,6 +42,14 @@ final class RunRecorder {
 
   CallNames names() {
     return names;
+  }
+
+  Resender resender() {
+    return tests.resender();
+  }
+
+  Optional<String> blindSpot() {
+    return taps.blindSpot();
   }
 
   UsualAnswers usual() {
@@ -127,7 +136,7 @@ final class RunRecorder {
       Consumer<Resent> then) {
     RecordedRun run = new RecordedRun(names, fault, scheduler::now);
     hearCalls(run);
-    Exchange again = run.resend(request, taps);
+    Exchange again = run.resend(request, resender());
     Polling.await(
         scheduler,
         () -> isDone.test(again),

@@ -9,6 +9,7 @@ import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.harness.recovery.calls.Resender;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
@@ -28,6 +29,7 @@ final class TestRuns {
   private final Optional<ItemClients> items;
   private final SuiteRunner tests;
   private final ServiceExits exits;
+  private final Resender resender;
 
   /** Takes the place of the tests until the set-up has succeeded. */
   private Optional<SuiteRunner> setup;
@@ -54,6 +56,7 @@ final class TestRuns {
     this.listener = listener;
     containers = (Containers) trial.deployment();
     exits = new ServiceExits(containers);
+    resender = new Resender(containers::sender);
     Coordinator coordinator = listener.coordinator();
     setup =
         suite
@@ -79,6 +82,10 @@ final class TestRuns {
 
   SuiteRunner tests() {
     return tests;
+  }
+
+  Resender resender() {
+    return resender;
   }
 
   /** Returns the time after which a run hangs. */

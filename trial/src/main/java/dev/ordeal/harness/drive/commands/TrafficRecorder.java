@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive.commands;
 
+import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ final class TrafficRecorder {
 
   private final RunRecorder recorder;
   private final List<RecordedRun> passed = new ArrayList<>();
-  private Optional<RecordedRun> present = Optional.empty();
+  private volatile Optional<RecordedRun> present = Optional.empty();
   private Optional<String> problem = Optional.empty();
 
   TrafficRecorder(RunRecorder recorder) {
@@ -41,6 +42,12 @@ final class TrafficRecorder {
     } else {
       passed.clear();
     }
+    present = Optional.empty();
+  }
+
+  /** Returns what the tests have under way. Any thread may ask. */
+  Egress.Request underWay() {
+    return present.map(RecordedRun::underWay).orElse(Egress.Request.NONE);
   }
 
   boolean isComplete() {

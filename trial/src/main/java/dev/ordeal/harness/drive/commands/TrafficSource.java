@@ -1,9 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.recovery.Coordinator;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.TrafficMode;
@@ -12,11 +10,9 @@ import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.traffic.Traffic;
 import dev.ordeal.harness.walk.Call;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -40,10 +36,10 @@ final class TrafficSource {
           TrafficNote.ofTests("none of their requests can be repeated").words());
 
   private final RunningTrial trial;
-  private final TrafficMode mode;
+
   private final TestRuns runs;
   private final Coordinator coordinator;
-  private final Map<Set<String>, RequestSender> senders = new HashMap<>();
+
   private Optional<TrafficRecorder> recorder = Optional.empty();
   private Optional<Traffic> traffic = Optional.empty();
   private long recordedNanos;
@@ -54,7 +50,7 @@ final class TrafficSource {
 
   TrafficSource(RunningTrial trial, TrafficMode mode, TestRuns runs, Coordinator coordinator) {
     this.trial = trial;
-    this.mode = mode;
+
     this.runs = runs;
     this.coordinator = coordinator;
     if (mode.repeatsRequests()) {
@@ -69,6 +65,12 @@ final class TrafficSource {
   /** Returns what must hear of the runs of the tests, until the traffic has begun. */
   Optional<TrafficRecorder> recorder() {
     return recorder;
+  }
+
+  /** Forgets the recorded runs, so that no traffic is made of them. */
+  void skip() {
+    recorder.ifPresent(TrafficRecorder::finish);
+    recorder = Optional.empty();
   }
 
   /** Returns the traffic, while it is sent. */
@@ -135,13 +137,12 @@ final class TrafficSource {
     if (both.isEmpty()) {
       return recording.problem().map("Ordeal cannot see their requests: "::concat);
     }
-    Set<String> services = Traffic.servicesOf(both.get().later());
-    if (services.isEmpty()) {
-      return Optional.of("they send no request in plain HTTP to another container");
+    if (!runs.resender().mode().repeatsRequests()) {
+      return Optional.of("their requests may lead outside of the stack");
     }
     try {
-      if (!senders.containsKey(services)) {
-        senders.put(services, ((Containers) trial.deployment()).sender(services));
+      if (!runs.resender().open(both.get().later())) {
+        return Optional.of("they send no request in plain HTTP to another container");
       }
     } catch (EnvironmentException e) {
       return Optional.of("Ordeal cannot send their requests again: " + e.getMessage());
@@ -151,8 +152,7 @@ final class TrafficSource {
             new Traffic(
                 both.get().earlier(),
                 both.get().later(),
-                mode,
-                senders.get(services),
+                runs.resender(),
                 trial.scheduler()::execute,
                 trial.scheduler()::now));
     return Optional.empty();

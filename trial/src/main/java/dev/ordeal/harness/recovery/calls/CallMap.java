@@ -17,8 +17,13 @@ import java.util.stream.Stream;
  *
  * @param pooled the callers that keep their connections to a dependency for further requests
  * @param remarks say what limits it
+ * @param obstacle says why it has no call
  */
-public record CallMap(List<CallMap.Entry> entries, Set<Call.Pair> pooled, List<String> remarks) {
+public record CallMap(
+    List<CallMap.Entry> entries,
+    Set<Call.Pair> pooled,
+    List<String> remarks,
+    Optional<String> obstacle) {
   /**
    * A call.
    *
@@ -62,20 +67,23 @@ public record CallMap(List<CallMap.Entry> entries, Set<Call.Pair> pooled, List<S
             .distinct()
             .filter(second::reusesConnections)
             .collect(Collectors.toSet());
-    return new CallMap(entries, pooled, remarks(entries, second));
+    return entries.isEmpty()
+        ? new CallMap(
+            entries,
+            pooled,
+            List.of(),
+            Optional.of(
+                second.calls().isEmpty()
+                    ? "the tests cause no call from one service to another"
+                    : "the tests cause different calls in each run"))
+        : new CallMap(entries, pooled, remarks(second), Optional.empty());
   }
 
   private static Call kindOf(Call call) {
     return new Call(Optional.empty(), call.caller(), call.dependency(), call.name(), 1);
   }
 
-  private static List<String> remarks(List<Entry> entries, RecordedRun run) {
-    if (entries.isEmpty()) {
-      return List.of(
-          run.calls().isEmpty()
-              ? "no call is broken, since the tests cause no call from one service to another"
-              : "no call is broken, since the tests cause different calls in each run");
-    }
+  private static List<String> remarks(RecordedRun run) {
     List<String> remarks = new ArrayList<>();
     if (run.isFull()) {
       remarks.add(
@@ -87,6 +95,11 @@ public record CallMap(List<CallMap.Entry> entries, Set<Call.Pair> pooled, List<S
           "Ordeal sees no request of the tests in plain HTTP, so it cannot tell a silently lost write from a write that was answered with an error");
     }
     return remarks;
+  }
+
+  public CallMap withRemark(String words) {
+    return new CallMap(
+        entries, pooled, Stream.concat(remarks.stream(), Stream.of(words)).toList(), obstacle);
   }
 
   /** Returns such as {@code call 14 of 14}, if a call is known and belongs to a request. */

@@ -3,7 +3,6 @@ package dev.ordeal.harness.recovery.calls;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.walk.Call;
 import java.io.ByteArrayOutputStream;
 import java.util.HashSet;
@@ -51,14 +50,12 @@ public final class Exchange implements CallTaps.Observer {
     return new Exchange(request, service, port, /* isRepeatable= */ false, free);
   }
 
-  /** Sends its bytes again, for another exchange to follow. */
-  Optional<CallTaps.Handle> resend(CallTaps taps, Exchange follower) {
-    return taps.send(service, port, sent.toByteArray(), follower);
+  byte[] bytes() {
+    return sent.toByteArray();
   }
 
-  /** Sends its bytes again, on a way that outlasts faults. */
-  public Optional<CallTaps.Handle> resend(RequestSender sender, CallTaps.Observer observer) {
-    return sender.send(service, port, sent.toByteArray(), observer);
+  int port() {
+    return port;
   }
 
   public String service() {

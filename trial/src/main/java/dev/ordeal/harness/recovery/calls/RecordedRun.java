@@ -3,6 +3,7 @@ package dev.ordeal.harness.recovery.calls;
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.CallTaps.Action;
 import dev.ordeal.harness.environment.CallTaps.Decision;
+import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.walk.Call;
 import dev.ordeal.report.search.CallFault;
 import java.util.ArrayList;
@@ -49,8 +50,8 @@ public final class RecordedRun implements CallTaps.Listener {
   private final Map<Optional<Call.Request>, Integer> positions = new HashMap<>();
   private final Map<Call.Pair, Integer> connections = new HashMap<>();
 
-  /** The calls that wait for {@link #release}. */
-  private final List<CallTaps.Handle> held = new ArrayList<>();
+  /** Ends each call that waits for {@link #release}. */
+  private final List<Runnable> held = new ArrayList<>();
 
   private boolean hasAimed;
   private boolean allowsResends = true;
@@ -68,10 +69,12 @@ public final class RecordedRun implements CallTaps.Listener {
   }
 
   /** Sends a request of an earlier run as the request of this one, and returns its new exchange. */
-  public synchronized Exchange resend(Exchange earlier, CallTaps taps) {
+  public synchronized Exchange resend(Exchange earlier, Resender sender) {
     Exchange again = earlier.again(freeBytes);
     requests.add(again);
-    earlier.resend(taps, again).ifPresentOrElse(held::add, () -> again.closed(false));
+    sender
+        .send(earlier, again)
+        .ifPresentOrElse(sent -> held.add(sent::end), () -> again.closed(false));
     return again;
   }
 
@@ -132,7 +135,7 @@ public final class RecordedRun implements CallTaps.Listener {
         yield Action.DROP_REPLY;
       }
       case HOLD_REPLY -> {
-        held.add(handle);
+        held.add(handle::end);
         call.whenAnswered(() -> noteHold(call));
         yield Action.HOLD_REPLY;
       }
@@ -154,7 +157,7 @@ public final class RecordedRun implements CallTaps.Listener {
         .ifPresent(
             request -> {
               request.detachClient();
-              held.add(request);
+              held.add(request::end);
             });
   }
 
@@ -181,7 +184,7 @@ public final class RecordedRun implements CallTaps.Listener {
   /** Releases a held reply, and ends the requests that were detached or sent again. */
   public synchronized void release() {
     hasAimed = true;
-    held.forEach(CallTaps.Handle::end);
+    held.forEach(Runnable::run);
     held.clear();
   }
 
@@ -205,6 +208,15 @@ public final class RecordedRun implements CallTaps.Listener {
             .map(SeenCall::exchange)
             .distinct()
             .count();
+  }
+
+  /** Returns what the services are working on. */
+  public synchronized Egress.Request underWay() {
+    List<Exchange> open = requests.stream().filter(each -> !each.hasEnded()).toList();
+    if (open.isEmpty()) {
+      return Egress.Request.NONE;
+    }
+    return open.stream().anyMatch(Exchange::isRead) ? Egress.Request.READ : Egress.Request.WRITE;
   }
 
   public synchronized boolean isFull() {

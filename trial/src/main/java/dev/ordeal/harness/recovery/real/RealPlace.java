@@ -19,12 +19,10 @@ import dev.ordeal.harness.recovery.table.Report;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
-import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -44,9 +42,7 @@ public record RealPlace(
     implements Place {
   /** Says why a stack can have only one copy at a time, whatever the machine. */
   public static Optional<String> obstacle(RealStack stack) {
-    if (stack.host().flatMap(HostAccess::shared).isPresent()) {
-      return Optional.of("all copies would use the same resources from --share");
-    }
+
     return stack
         .suite()
         .flatMap(TestSuite::items)
@@ -63,7 +59,7 @@ public record RealPlace(
 
   @Override
   public int roomAtStart() throws IOException {
-    if (asked.equals(OptionalInt.of(1))) {
+    if (asked.equals(OptionalInt.of(1)) || copies.obstacle().isPresent()) {
       return 1;
     }
     RealStack.Fit fit = copies.fit(/* isStarting= */ true);
@@ -79,6 +75,9 @@ public record RealPlace(
   public Room room() throws IOException {
     if (asked.equals(OptionalInt.of(1))) {
       return new Room(1, 1, Optional.empty());
+    }
+    if (copies.obstacle().isPresent()) {
+      return one(copies.obstacle().get());
     }
     if (copies.keepsClients()) {
       return one(
@@ -102,22 +101,12 @@ public record RealPlace(
     return new Scenario(plan, List.of(), List.of(), Optional.empty()).withSteps(steps);
   }
 
-  /**
-   * Returns the scenario that repeats a job. Broken calls and undisturbed trials have no traffic.
-   */
+  /** Returns the scenario that repeats a job. An undisturbed trial has no traffic. */
   public Scenario scenario(Job job) {
     Scenario usual = scenario(job.steps());
-    if (job instanceof Job.OfCell trial && trial.kind() != Job.Kind.UNDISTURBED) {
-      return usual;
-    }
-    WorkloadPlan workload = plan.workload();
-    return usual.with(
-        usual
-            .plan()
-            .change()
-            .workload(
-                workload.with(workload.settings().with(CommandWorkload.TRAFFIC, TrafficMode.OFF)))
-            .plan());
+    return job instanceof Job.OfCell trial && trial.kind() == Job.Kind.UNDISTURBED
+        ? RealTrial.withTraffic(usual, TrafficMode.OFF)
+        : usual;
   }
 
   @Override

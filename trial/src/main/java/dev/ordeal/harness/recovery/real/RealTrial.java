@@ -16,6 +16,7 @@ import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialLifecycle;
@@ -35,6 +36,7 @@ import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.NemesisPlan;
+import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +84,7 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
   private Optional<Path> directory = Optional.empty();
 
   private boolean tookEffect;
+  private boolean hasStarted;
 
   private RealTrial(Scenario scenario, Guide guide, RealStack.Copies copies) {
     this.copies = copies;
@@ -99,19 +102,27 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
       throw new IllegalArgumentException(
           "this needs a scenario from a recovery search, in which a stack is judged by its own tests");
     }
-    return scenario.with(scenario.plan().with(RealStack.of(target).orElseThrow().with(host)));
+    Scenario real =
+        scenario.with(scenario.plan().with(RealStack.of(target).orElseThrow().with(host)));
+    // The broken calls of 57a0fc03 repeated requests, although their scenarios name no traffic.
+    return beginsWithCalls(real)
+            && !real.plan().workload().settings().isGiven(CommandWorkload.TRAFFIC)
+        ? withTraffic(real, TrafficMode.AUTO)
+        : real;
   }
 
-  /**
-   * Runs a scenario whose target was made to run really.
-   *
-   * @throws TrialException if it is refused or interrupted, or the harness fails
-   */
-  public static Ended run(Scenario scenario, Guide guide) throws TrialException, IOException {
-    try (RealStack.Copies copies =
-        RealStack.of(scenario.plan().target()).orElseThrow().copies(/* isAlone= */ true)) {
-      return run(scenario, guide, copies);
-    }
+  private static boolean beginsWithCalls(Scenario scenario) {
+    return scenario.steps().stream().limit(1).anyMatch(WalkStep.OfCalls.class::isInstance);
+  }
+
+  static Scenario withTraffic(Scenario scenario, TrafficMode mode) {
+    WorkloadPlan workload = scenario.plan().workload();
+    return scenario.with(
+        scenario
+            .plan()
+            .change()
+            .workload(workload.with(workload.settings().with(CommandWorkload.TRAFFIC, mode)))
+            .plan());
   }
 
   static Ended run(Scenario scenario, Guide guide, RealStack.Copies copies)
@@ -169,6 +180,11 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
           last.details().output(),
           last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS
               && last.details().jobs().isEmpty());
+    }
+    if (last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS && !hasStarted) {
+      for (String each : copies.hindrances()) {
+        last = last.withSentence(each);
+      }
     }
     return new Ended(last, tookEffect, run);
   }
@@ -249,6 +265,7 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
 
   @Override
   public void started(Baseline baseline) {
+    hasStarted = true;
     guide.started(baseline);
   }
 
@@ -264,7 +281,7 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
 
   @Override
   public boolean wantsTraffic() {
-    return guide.wantsTraffic();
+    return guide.wantsTraffic() && !beginsWithCalls(scenario);
   }
 
   @Override

@@ -46,6 +46,7 @@ public final class CallTrials {
   private final Map<Call.Pair, String> stuck = new HashMap<>();
   private final List<String> notes = new ArrayList<>();
   private List<CallMap.Entry> entries = List.of();
+  private Optional<String> obstacle = Optional.empty();
   private boolean needsLearning;
   private boolean takesMore = true;
   private int running;
@@ -65,6 +66,8 @@ public final class CallTrials {
   void learned(CallMap map) {
     entries = map.entries();
     map.remarks().forEach(this::note);
+    obstacle = map.obstacle();
+    obstacle.ifPresent(why -> note("no call is broken, since " + why));
     waiting.addAll(share.apply(CallOrder.of(map)));
     waiting.forEach(step -> attempts.put(step, new Attempt(step.way(), State.LEFT_OUT, "")));
     if (!waiting.isEmpty()) {
@@ -73,6 +76,11 @@ public final class CallTrials {
               .formatted(
                   Phrases.count(entries.size(), "call"), Phrases.count(waiting.size(), "way")));
     }
+  }
+
+  /** Says why no call could be broken, although that was planned. */
+  public Optional<String> obstacle() {
+    return obstacle;
   }
 
   private void note(String words) {
@@ -180,6 +188,7 @@ public final class CallTrials {
     if (!(report.job() instanceof Job.OfCall trial)) {
       if (!report.isPass()) {
         note("no call is broken. " + result.words());
+        obstacle = Optional.of(result.words().replaceFirst("\\.$", ""));
       }
       return;
     }

@@ -26,6 +26,7 @@ final class TableCells {
   private final Map<String, String> stuck = new HashMap<>();
 
   private boolean takesCells = true;
+  private boolean takesFirstStarts = true;
   private boolean repeatsFailures;
   private int laterTrial;
 
@@ -50,6 +51,10 @@ final class TableCells {
    */
   void repeatFailures() {
     repeatsFailures = true;
+  }
+
+  void leaveOutFirstStarts() {
+    takesFirstStarts = false;
   }
 
   boolean hasAnyBegun() {
@@ -95,7 +100,8 @@ final class TableCells {
       return true;
     }
     List<CellTrials> earlier = alike(cell).takeWhile(other -> !other.equals(cell)).toList();
-    return !isInDoubt(cell)
+    return takesFirstStarts
+        && !isInDoubt(cell)
         && earlier.stream().noneMatch(CellTrials::hadNoEffect)
         && earlier.stream().filter(other -> !other.isSettled()).count() < 2;
   }

@@ -117,6 +117,10 @@ public final class TablePlanner {
     return cells;
   }
 
+  public void leaveOutFirstStarts() {
+    cells.leaveOutFirstStarts();
+  }
+
   public CallTrials calls() {
     return calls;
   }

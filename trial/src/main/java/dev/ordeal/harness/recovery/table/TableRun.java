@@ -51,6 +51,9 @@ public final class TableRun {
     /** Hears that the table or the suspicions may have changed. */
     void changed();
 
+    /** Hears that the tests have passed on a copy for the first time, before any fault. */
+    void started(Baseline baseline);
+
     /** Hears which traffic a copy has begun. */
     void sends(TrafficNote traffic);
 
@@ -88,6 +91,7 @@ public final class TableRun {
   private long failingAtStartNanos;
   private boolean takesTurns;
   private int mostStarting = 1;
+  private boolean hasAnyStarted;
   private boolean hasBegunFault;
   private Optional<Unfit> unfit = Optional.empty();
   private Optional<Throwable> error = Optional.empty();
@@ -411,6 +415,10 @@ public final class TableRun {
     public void started(Baseline own) {
       change(
           () -> {
+            if (!hasAnyStarted) {
+              hasAnyStarted = true;
+              host.started(own);
+            }
             if (firstStart.isEmpty()) {
               lastLaunchNanos = System.nanoTime() - launchNanos;
             }

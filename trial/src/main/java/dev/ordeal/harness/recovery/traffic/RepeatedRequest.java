@@ -1,6 +1,5 @@
 package dev.ordeal.harness.recovery.traffic;
 
-import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.calls.Answer;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
@@ -9,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A request of the tests that may serve as traffic, with what a usual answer to it has. A status
@@ -28,10 +28,11 @@ record RepeatedRequest(Exchange recorded, Answer usual, Set<String> words, Set<S
    * Chooses among the requests of the later of two runs. Those that reach other services come
    * first, so that a browser's images and scripts do not take all places.
    */
-  static List<RepeatedRequest> of(RecordedRun earlier, RecordedRun later, TrafficMode mode) {
+  static List<RepeatedRequest> of(
+      RecordedRun earlier, RecordedRun later, Predicate<Exchange> isAllowed) {
     List<Exchange> all = later.requests();
     return all.stream()
-        .filter(each -> isSuccess(each) && (mode == TrafficMode.REQUESTS || each.isRead()))
+        .filter(each -> isSuccess(each) && isAllowed.test(each))
         .filter(each -> LEFT_OUT.stream().noneMatch(each.request().name()::startsWith))
         .sorted(
             Comparator.comparing((Exchange each) -> !later.causesCalls(each))

@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.recovery.calls.Answer;
 import dev.ordeal.harness.recovery.calls.Exchange;
+import dev.ordeal.harness.recovery.calls.Resender;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,12 @@ import java.util.function.LongSupplier;
 final class SentRequest implements CallTaps.Observer {
   /** After this long, its user gives up. */
   static final long PATIENCE_NANOS = 10_000_000_000L;
+
+  /** What the taps record of an answer. Reading more of a long one would show nothing. */
+  private static final int RECORDED_BYTES = 256 << 10;
+
+  /** An answer that was recorded whole may have grown since. */
+  private static final int MOST_BYTES = 4 << 20;
 
   /**
    * How it has ended.
@@ -39,15 +46,17 @@ final class SentRequest implements CallTaps.Observer {
   }
 
   private final long beganNanos;
+  private final int mostBytes;
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final CompletableFuture<End> end = new CompletableFuture<>();
   private final CompletableFuture<Reply> reply;
   private volatile boolean isDelivered;
 
   /** Sends the request. Any thread must be able to read the clock. */
-  SentRequest(Exchange recorded, RequestSender sender, LongSupplier clock) {
+  SentRequest(Exchange recorded, Resender sender, LongSupplier clock) {
     beganNanos = clock.getAsLong();
-    Optional<CallTaps.Handle> handle = recorded.resend(sender, this);
+    mostBytes = recorded.answer().filter(Answer::isWhole).isPresent() ? MOST_BYTES : RECORDED_BYTES;
+    Optional<RequestSender.Sent> handle = sender.send(recorded, this);
     if (handle.isEmpty()) {
       end.complete(End.BY_SERVER);
     }
@@ -55,7 +64,7 @@ final class SentRequest implements CallTaps.Observer {
         end.completeOnTimeout(End.BY_TIME, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
             .thenApply(
                 how -> {
-                  handle.ifPresent(CallTaps.Handle::end);
+                  handle.ifPresent(RequestSender.Sent::end);
                   return new Reply(
                       beganNanos,
                       clock.getAsLong(),
@@ -85,7 +94,7 @@ final class SentRequest implements CallTaps.Observer {
   @Override
   public void answered(byte[] part) {
     bytes.writeBytes(part);
-    if (Answer.isWhole(bytes.toString(ISO_8859_1))) {
+    if (bytes.size() >= mostBytes || Answer.isWhole(bytes.toString(ISO_8859_1))) {
       end.complete(End.BY_SERVER);
     }
   }

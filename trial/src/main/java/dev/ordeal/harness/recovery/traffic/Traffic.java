@@ -1,13 +1,13 @@
 package dev.ordeal.harness.recovery.traffic;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.environment.Threads;
 import dev.ordeal.harness.recovery.Outcomes;
 import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.TrafficNote;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
+import dev.ordeal.harness.recovery.calls.Resender;
 import dev.ordeal.harness.walk.Call;
 import dev.ordeal.report.search.UserImpact;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ public final class Traffic {
   public record Seen(Outcomes outcomes, boolean isAnyStale) {}
 
   private final List<RepeatedRequest> candidates;
-  private final RequestSender sender;
+  private final Resender sender;
   private final Executor loop;
   private final LongSupplier clock;
   private final TrafficCheck check = new TrafficCheck(this::send);
@@ -56,27 +56,14 @@ public final class Traffic {
 
   /** Prepares it without sending anything. */
   public Traffic(
-      RecordedRun earlier,
-      RecordedRun later,
-      TrafficMode mode,
-      RequestSender sender,
-      Executor loop,
-      LongSupplier clock) {
+      RecordedRun earlier, RecordedRun later, Resender sender, Executor loop, LongSupplier clock) {
     this.sender = sender;
     this.loop = loop;
     this.clock = clock;
-    candidates = RepeatedRequest.of(earlier, later, mode);
+    candidates = RepeatedRequest.of(earlier, later, sender::allows);
     reads = EarlierRead.of(earlier, later);
     threads.setKeepAliveTime(1, TimeUnit.SECONDS);
     threads.allowCoreThreadTimeOut(true);
-  }
-
-  /** Returns the services that have answered a request of a run in plain HTTP. */
-  public static Set<String> servicesOf(RecordedRun run) {
-    return run.requests().stream()
-        .filter(each -> each.isRepeatable() && each.answer().isPresent())
-        .map(Exchange::service)
-        .collect(Collectors.toSet());
   }
 
   private SentRequest send(Exchange request) {

@@ -199,7 +199,8 @@ class TablePlannerTests {
                 new CallMap(
                     calls.keySet().stream().flatMap(MadeUp::callsTo).toList(),
                     Set.of(),
-                    List.of()));
+                    List.of(),
+                    Optional.empty()));
         after(3, () -> end(copy, job.get(), List.of(result(Outcome.RECOVERED, 0))));
       } else if (answersControls || !(job.get() instanceof Job.OneRun)) {
         control(copy, job.get());

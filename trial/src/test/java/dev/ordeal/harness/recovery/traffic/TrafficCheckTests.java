@@ -2,24 +2,31 @@ package dev.ordeal.harness.recovery.traffic;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.calls.CallNames;
+import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
+import dev.ordeal.harness.recovery.calls.Resender;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Finds what can be repeated of the tests of a small shop. */
 class TrafficCheckTests {
   private final CallNames names = new CallNames();
   private final Shop shop = new Shop();
+  private final Resender sender = new Resender(services -> shop);
   private final TrafficCheck check =
-      new TrafficCheck(request -> new SentRequest(request, shop, () -> 0));
+      new TrafficCheck(request -> new SentRequest(request, sender, () -> 0));
 
   private record To(String service, int port) implements CallTaps.Handle {
     @Override
@@ -60,14 +67,14 @@ class TrafficCheckTests {
     }
 
     @Override
-    public Optional<CallTaps.Handle> send(
+    public Optional<Sent> send(
         String service, int port, byte[] request, CallTaps.Observer observer) {
       String answer = answer(new String(request, ISO_8859_1).replaceAll("(?s) HTTP/.*", ""));
       observer.answered(
           "HTTP/1.1 %.3s OK\r\nContent-Length: %s\r\n\r\n%s"
               .formatted(answer, answer.length() - 4, answer.substring(4))
               .getBytes(ISO_8859_1));
-      return Optional.of(new To(service, port));
+      return Optional.of(() -> {});
     }
 
     @Override
@@ -84,11 +91,16 @@ class TrafficCheckTests {
       shop.send("web", 80, request, exchange);
     }
     names.endLearning();
+    sender.setMode(TrafficMode.REQUESTS);
+    assertThatCode(() -> sender.open(run)).doesNotThrowAnyException();
     return run;
   }
 
   private List<RepeatedRequest> candidates(TrafficMode mode, String... lines) {
-    return RepeatedRequest.of(run(11, lines), run(22, lines), mode);
+    RecordedRun earlier = run(11, lines);
+    RecordedRun later = run(22, lines);
+    sender.setMode(mode);
+    return RepeatedRequest.of(earlier, later, sender::allows);
   }
 
   private List<String> repeated(TrafficMode mode, String... lines) {
@@ -114,6 +126,17 @@ class TrafficCheckTests {
   void the_mode_reads_sends_no_write() {
     assertThat(repeated(TrafficMode.READS, "PUT /items/ID", "GET /items/ID"))
         .containsExactly("GET /items/*");
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REQUESTS")
+  void no_other_mode_lets_anybody_send_a_write(TrafficMode mode) {
+    Exchange write = run(11, "PUT /items/ID").requests().get(0);
+    shop.items.clear();
+    sender.setMode(mode);
+
+    assertThatThrownBy(() -> check.send(write)).isInstanceOf(IllegalArgumentException.class);
+    assertThat(shop.items).isEmpty();
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.ordeal.harness.environment.docker.cluster.NodeContainer;
 import dev.ordeal.harness.environment.docker.cluster.NodeLogs;
 import dev.ordeal.harness.environment.docker.cluster.NodeNetwork;
 import dev.ordeal.harness.environment.docker.cluster.Parallel;
+import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.environment.local.link.Traffic;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.target.CheckedTarget;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,6 +60,7 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
 
   private volatile Optional<DockerCallTaps> taps = Optional.empty();
 
+  private final Set<String> senders = ConcurrentHashMap.newKeySet();
   private final List<Runnable> closers = new CopyOnWriteArrayList<>();
 
   /** When the collected logs begin. Containers older than the trial may have months of logs. */
@@ -162,7 +165,8 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
                   containers.stream()
                       .filter(each -> !tests.equals(Optional.of(each.service())))
                       .toList(),
-                  List.of()));
+                  List.of(),
+                  senders));
     }
     return taps.get();
   }
@@ -173,8 +177,17 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
         new DockerRequestSender(
             containers.stream().filter(each -> services.contains(each.service())).toList());
     closers.add(sender::close);
-    sender.open();
+    sender.open(senders::add);
     return sender;
+  }
+
+  private Optional<EgressGuard> guard() {
+    return commands.flatMap(CommandContainers::guard);
+  }
+
+  @Override
+  public Optional<Egress> egress() {
+    return guard().map(EgressGuard::egress);
   }
 
   @Override
@@ -324,7 +337,7 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
 
   @Override
   public Optional<String> failure() {
-    return borrowed.failure();
+    return borrowed.failure().or(() -> guard().flatMap(EgressGuard::failure));
   }
 
   @Override
@@ -357,6 +370,7 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
   public void close() throws EnvironmentException {
     taps.ifPresent(DockerCallTaps::close);
     closers.forEach(Runnable::run);
+    guard().ifPresent(EgressGuard::close);
     exits.close();
     cluster.close();
     try {

@@ -206,9 +206,7 @@ public record Borrower(
             ending, "containers that outlast their process, and " + loan.name() + " has --rm");
       }
     }
-    if (ofLinks.isPresent()
-        && found.getNetworkSettings().getNetworks().values().stream()
-            .anyMatch(each -> !Objects.toString(each.getGlobalIPv6Address(), "").isEmpty())) {
+    if (ofLinks.isPresent() && Loan.hasIpv6(found)) {
       throw refusal(
           ofLinks.get(), "networks without IPv6, and " + loan.name() + " is in one with it");
     }

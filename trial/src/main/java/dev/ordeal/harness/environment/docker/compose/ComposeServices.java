@@ -8,10 +8,12 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
 import dev.ordeal.harness.environment.docker.cluster.Engine;
 import dev.ordeal.harness.environment.docker.cluster.EngineEndpoint;
 import dev.ordeal.harness.environment.docker.cluster.Labels;
+import dev.ordeal.harness.environment.egress.SharedHosts;
 import dev.ordeal.harness.stack.ComposeValues;
 import dev.ordeal.harness.stack.Stack;
 import dev.ordeal.harness.target.Judge;
@@ -194,7 +196,10 @@ public final class ComposeServices {
       HelperContainers helpers =
           new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
       if (runsCommands) {
-        commands = Optional.of(new CommandContainers(own, helpers, stack));
+        commands =
+            Optional.of(
+                new CommandContainers(
+                    own, helpers, stack, stackCopy.map(launch -> launch.guard(own))));
       }
       List<String> notes =
           start(file.get(), engine.endpoint().orElseThrow(), own, helpers, commands, progress);
@@ -280,11 +285,13 @@ public final class ComposeServices {
             Subnet.ofMachine(),
             Subnet.ofEngine(own.client()),
             name -> suite.isEmpty() && (services.isEmpty() || services.contains(name)));
-    Sharing sharing = new Sharing(shared);
+    SharedHosts hosts = shares.isPresent() ? hostsAmongShared(resolved) : SharedHosts.NONE;
+    Sharing sharing = new Sharing(shared, hosts);
     DataCopies copies = new DataCopies(own, helpers, sharing, progress);
-    InactiveServices inactive = new InactiveServices(isolation, shared);
+    InactiveServices inactive = new InactiveServices(isolation, () -> new Sharing(shared, hosts));
     ComposeConfig config = usesHost ? inactive.addedTo(resolved, compose) : resolved.copy();
     Set<String> volumes = config.volumeNames(own.name());
+    shares.ifPresent(each -> each.replace(NetworkIsolation.replaced(resolved, own.name(), shared)));
     try {
       isolate(config, isolation, sharing, copies);
     } catch (EnvironmentException e) {
@@ -295,6 +302,9 @@ public final class ComposeServices {
       inactive.leaveOutAll(e);
       config = resolved.copy();
       isolate(config, isolation, sharing, copies);
+    }
+    if (sharing.usesResources()) {
+      shares.ifPresent(each -> each.allowOnlyOne(RealStack.Copies.SHARED));
     }
     if (ports.isPresent()) {
       commands.get().protect(users.get().volumes(volumes));
@@ -312,15 +322,28 @@ public final class ComposeServices {
     if (commands.isPresent()) {
       commands.get().prepare(compose, config, engine);
     }
+    Optional<EgressGuard> guard = commands.flatMap(CommandContainers::guard);
+    if (guard.isPresent()) {
+      guard.get().start(config, hosts, helpers);
+    }
     compose.up(
         engine,
         own.name(),
         config,
         onlyCreates(),
         line -> progress.at("starting " + compose, line));
+    if (guard.isPresent()) {
+      guard.get().check();
+    }
     return Stream.of(compose.notes(), copies.note().stream().toList(), inactive.notes())
         .flatMap(List::stream)
         .toList();
+  }
+
+  private SharedHosts hostsAmongShared(ComposeConfig config) {
+    List<String> extra = ExtraHost.of(config).stream().map(ExtraHost::name).toList();
+    return new SharedHosts(
+        shared.stream().filter(name -> SharedHosts.isHost(name) || extra.contains(name)).toList());
   }
 
   private void isolate(

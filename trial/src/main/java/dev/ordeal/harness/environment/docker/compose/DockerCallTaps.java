@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -31,13 +32,17 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
   private volatile Listener listener = (call, caller, beginning) -> Decision.PASS;
 
   private final List<CommandContainer> callers;
+  private final Set<String> senders;
 
   /**
    * Prepares the taps of some containers.
    *
    * @param callers further containers whose calls are known as theirs, whenever they start
+   * @param senders the addresses from which Ordeal sends requests itself, now or later
    */
-  DockerCallTaps(List<CommandContainer> containers, List<CommandContainer> callers) {
+  DockerCallTaps(
+      List<CommandContainer> containers, List<CommandContainer> callers, Set<String> senders) {
+    this.senders = senders;
     this.containers = containers;
     this.callers = callers;
   }
@@ -66,7 +71,10 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
   private Optional<EnvironmentException> follow(CommandContainer container) {
     Optional<Start> start = start(container);
     Optional<Attached> present = Optional.ofNullable(attached.get(container));
-    if (present.filter(each -> !each.tap().hasEnded()).map(Attached::start).equals(start)) {
+    if (present
+        .filter(each -> !each.tap().program().hasEnded())
+        .map(Attached::start)
+        .equals(start)) {
       return Optional.empty();
     }
     detach(container);
@@ -92,9 +100,12 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
     CallTap tap =
         new CallTap(
             container.service(),
-            (call, address, beginning) -> listener.heard(call, serviceAt(address), beginning));
+            (call, address, beginning) ->
+                senders.contains(address)
+                    ? Decision.PASS
+                    : listener.heard(call, serviceAt(address), beginning));
     attached.put(container, new Attached(start, helper, tap));
-    tap.start(container.client(), helper, CallTap.Mode.TAP);
+    tap.start(container.client(), helper);
   }
 
   private Optional<String> serviceAt(String address) {
@@ -113,7 +124,7 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
     Optional.ofNullable(attached.remove(container))
         .ifPresent(
             old -> {
-              old.tap().stop();
+              old.tap().program().stop();
               DockerCleanup.attempt(old.helper(), () -> container.helpers().remove(old.helper()));
             });
   }
@@ -132,21 +143,21 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
   public synchronized void hearCalls(boolean hears) {
     List<CallTap> taps = taps();
     taps.forEach(tap -> tap.ignore(hears ? List.of() : new ArrayList<>(services.keySet())));
-    taps.forEach(CallTap::awaitAcknowledgement);
+    taps.forEach(tap -> tap.program().awaitAcknowledgement());
   }
 
   @Override
-  public Optional<Handle> send(String service, int port, byte[] request, Observer observer) {
+  public Optional<String> blindSpot() {
     return containers.stream()
-        .filter(each -> each.service().equals(service))
-        .flatMap(each -> Optional.ofNullable(attached.get(each)).stream())
-        .findFirst()
-        .map(each -> each.tap().send(each.start().addresses().get(0), port, request, observer));
+        .flatMap(each -> each.present().stream())
+        .filter(Loan::hasIpv6)
+        .findAny()
+        .map(any -> "the services have IPv6 addresses, and Ordeal sees only calls over IPv4");
   }
 
   /** Ends the programs. Their helpers are removed with the trial. */
   @Override
   public void close() {
-    taps().forEach(CallTap::stop);
+    taps().forEach(tap -> tap.program().stop());
   }
 }

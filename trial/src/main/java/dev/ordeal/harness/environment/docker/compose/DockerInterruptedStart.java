@@ -12,6 +12,7 @@ import dev.ordeal.harness.stack.Stack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -57,7 +58,8 @@ final class DockerInterruptedStart implements InterruptedStart, CallTaps.Listene
             containers.stream()
                 .filter(each -> stack.needing(each.service()).contains(aim.service()))
                 .toList(),
-            containersOf(aim.service()).toList());
+            containersOf(aim.service()).toList(),
+            Set.of());
     taps.listen(this);
   }
 

@@ -5,14 +5,18 @@ import com.github.dockerjava.api.model.Event;
 import com.github.dockerjava.api.model.EventType;
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.RelayClient;
 import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.environment.docker.cluster.EngineError;
+import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -20,10 +24,11 @@ import org.slf4j.LoggerFactory;
  * no route to containers. The helpers keep their addresses, and are removed with the trial.
  */
 final class DockerRequestSender extends ResultCallback.Adapter<Event> implements RequestSender {
-  private record Route(CallTap program, String address) {}
+  private record Route(RelayClient relay, String address) {}
 
   private final List<CommandContainer> containers;
-  private final Map<String, CallTap> programs = new ConcurrentHashMap<>();
+  private final List<HelperProgram> programs = new CopyOnWriteArrayList<>();
+  private final Map<String, RelayClient> relays = new ConcurrentHashMap<>();
   private final Map<CommandContainer, Route> routes = new ConcurrentHashMap<>();
   private final AtomicInteger turn = new AtomicInteger();
 
@@ -31,16 +36,22 @@ final class DockerRequestSender extends ResultCallback.Adapter<Event> implements
     this.containers = containers;
   }
 
-  void open() throws EnvironmentException {
+  /** Starts the helpers, and tells their addresses. */
+  void open(Consumer<String> addresses) throws EnvironmentException {
     CommandContainer any = containers.get(0);
     try {
       for (CommandContainer each : containers) {
         List<String> networks = List.copyOf(addresses(each).keySet());
-        if (!networks.isEmpty() && networks.stream().noneMatch(programs::containsKey)) {
-          CallTap program =
-              new CallTap(each.service(), (call, address, bytes) -> CallTaps.Decision.PASS);
-          programs.put(networks.get(0), program);
-          program.start(any.client(), any.helpers().in(networks.get(0)), CallTap.Mode.SEND);
+        if (!networks.isEmpty() && networks.stream().noneMatch(relays::containsKey)) {
+          String helper = any.helpers().in(networks.get(0));
+          Loan.addresses(any.client().inspectContainerCmd(helper).exec())
+              .values()
+              .forEach(addresses);
+          HelperProgram program = new HelperProgram("the helper that sends requests");
+          RelayClient relay = new RelayClient(program::tell);
+          programs.add(program);
+          relays.put(networks.get(0), relay);
+          program.start(any.client(), helper, relay::hear, "perl", "-e", RelayClient.PROGRAM);
         }
       }
       any.client()
@@ -61,10 +72,10 @@ final class DockerRequestSender extends ResultCallback.Adapter<Event> implements
 
   private synchronized void follow(CommandContainer container) {
     addresses(container).entrySet().stream()
-        .filter(each -> programs.containsKey(each.getKey()))
+        .filter(each -> relays.containsKey(each.getKey()))
         .findFirst()
         .ifPresentOrElse(
-            each -> routes.put(container, new Route(programs.get(each.getKey()), each.getValue())),
+            each -> routes.put(container, new Route(relays.get(each.getKey()), each.getValue())),
             () -> routes.remove(container));
   }
 
@@ -83,8 +94,7 @@ final class DockerRequestSender extends ResultCallback.Adapter<Event> implements
   }
 
   @Override
-  public Optional<CallTaps.Handle> send(
-      String service, int port, byte[] request, CallTaps.Observer observer) {
+  public Optional<Sent> send(String service, int port, byte[] request, CallTaps.Observer observer) {
     List<Route> running =
         containers.stream()
             .filter(each -> each.service().equals(service))
@@ -94,12 +104,12 @@ final class DockerRequestSender extends ResultCallback.Adapter<Event> implements
       return Optional.empty();
     }
     Route route = running.get(Math.floorMod(turn.getAndIncrement(), running.size()));
-    return Optional.of(route.program().send(route.address(), port, request, observer));
+    return Optional.of(route.relay().send(new HostPort(route.address(), port), request, observer));
   }
 
   @Override
   public void close() {
-    programs.values().forEach(CallTap::stop);
+    programs.forEach(HelperProgram::stop);
     try {
       super.close();
     } catch (IOException e) {

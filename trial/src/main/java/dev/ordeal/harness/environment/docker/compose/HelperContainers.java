@@ -50,7 +50,14 @@ final class HelperContainers {
   /** Returns the image; builds it if it does not exist. */
   synchronized String image() throws EnvironmentException {
     if (image == null) {
-      image = images.ofNetwork();
+      try {
+        image = images.ofNetwork();
+      } catch (EnvironmentException e) {
+        throw new EnvironmentException(
+            e.getMessage()
+                + "; 'docker save ordeal/network' on a machine that can build it, and 'docker load' here, bring it over",
+            e);
+      }
     }
     return image;
   }
@@ -60,9 +67,23 @@ final class HelperContainers {
     return start(
         HostConfig.newHostConfig()
             .withNetworkMode("container:" + container)
-            .withCapAdd(Capability.NET_ADMIN),
+            .withCapAdd(Capability.NET_ADMIN, Capability.NET_RAW),
         node,
         command);
+  }
+
+  /**
+   * Starts an idle container in the engine's own network; returns its id. It belongs to a project
+   * and not to the trial, since it must outlast the project's containers.
+   */
+  String guarding(OwnProject project) {
+    return start(
+        HostConfig.newHostConfig()
+            .withNetworkMode("host")
+            .withCapAdd(Capability.NET_ADMIN, Capability.NET_RAW),
+        "any",
+        IDLE,
+        creation -> creation.withLabels(Map.of(OwnProject.GUARD, project.name())));
   }
 
   /** Starts an idle container with an address of its own in a network; returns its id. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker.compose;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,11 +48,19 @@ final class HostPorts implements AutoCloseable {
   }
 
   /** A port of one replica, as {@code docker compose port} is asked for it. */
-  private record Inner(String service, String replica, int port, String protocol) {}
+  private record Inner(String service, String replica, int port, String protocol) {
+    String words() {
+      return port + "/" + protocol;
+    }
+  }
 
   private final DockerClient client;
   private final PortRelay relay;
   private final Map<PortRelay.Port, Inner> held = new LinkedHashMap<>();
+
+  /** The ports that this user may not listen on. The engine publishes them, for the only copy. */
+  private final Map<PortRelay.Port, Inner> privileged = new LinkedHashMap<>();
+
   private final Timer polls = new Timer("ordeal-port-polls", /* isDaemon= */ true);
   private boolean keepsClients;
   private Optional<Copy> reached = Optional.empty();
@@ -88,16 +98,33 @@ final class HostPorts implements AutoCloseable {
       List<Integer> choices =
           published.size() == targets.size() ? List.of(published.get(i)) : published;
       for (int replica = 1; replica <= service.replicas(); replica++) {
-        // Some systems let a socket bind to one address of a port that a server has on all.
-        boolean isServed = mapping.isTcp() && choices.size() == 1 && isServed(choices.get(0));
-        Optional<PortRelay.Port> port =
-            isServed ? Optional.empty() : relay.hold(choices, !mapping.isTcp());
-        held.put(
-            port.orElseThrow(() -> UsersCopy.usedPort(mapping, service)),
+        Inner inner =
             new Inner(
-                service.name(), Integer.toString(replica), targets.get(i), mapping.protocol()));
+                service.name(), Integer.toString(replica), targets.get(i), mapping.protocol());
+        // Some systems let a socket bind to one address of a port that a server has on all.
+        if (mapping.isTcp() && choices.size() == 1 && isServed(choices.get(0))) {
+          throw UsersCopy.usedPort(mapping, service);
+        } else if (!choices.isEmpty() && !PortRelay.mayHold(Collections.max(choices))) {
+          privileged.put(new PortRelay.Port(choices.get(0), !mapping.isTcp()), inner);
+        } else {
+          held.put(
+              relay
+                  .hold(choices, !mapping.isTcp())
+                  .orElseThrow(() -> UsersCopy.usedPort(mapping, service)),
+              inner);
+        }
       }
     }
+  }
+
+  /** Says why the ports can serve only one copy. */
+  Optional<String> obstacle() {
+    return privileged.keySet().stream()
+        .findFirst()
+        .map(
+            port ->
+                "your user may not listen on port %s, so Docker publishes it. For more copies, publish a port above 1023, or on Linux run 'sudo sysctl net.ipv4.ip_unprivileged_port_start=%1$s'"
+                    .formatted(port.number()));
   }
 
   private static boolean isServed(int port) {
@@ -105,27 +132,32 @@ final class HostPorts implements AutoCloseable {
         .anyMatch(host -> Borrower.accepts(new HostPort(host, port), Duration.ZERO));
   }
 
-  /** Makes a service of a copy publish its ports where the engine likes. */
-  static void publish(ComposeService service, ObjectNode keys) {
-    service.ports().stream()
-        .flatMap(
-            each ->
-                each.targets().stream().map(port -> "127.0.0.1::" + port + "/" + each.protocol()))
+  /** Makes a service of a copy publish its ports where the engine likes, except privileged ones. */
+  void publish(ComposeService service, ObjectNode keys) {
+    ArrayNode ports = keys.putArray("ports");
+    held.values().stream()
+        .filter(inner -> inner.service().equals(service.name()))
+        .map(inner -> "127.0.0.1::" + inner.words())
         .distinct()
-        .forEach(keys.putArray("ports")::add);
+        .forEach(ports::add);
+    privileged.forEach(
+        (port, inner) -> {
+          if (inner.service().equals(service.name())) {
+            ports.add("127.0.0.1:" + port.number() + ":" + inner.words());
+          }
+        });
   }
 
   /** Returns a line for each port: service, replica, port in the container, and address here. */
   List<String> lines() {
-    return held.entrySet().stream()
+    return Stream.concat(held.entrySet().stream(), privileged.entrySet().stream())
         .map(
             each ->
-                "%s %s %s/%s 127.0.0.1:%s"
+                "%s %s %s 127.0.0.1:%s"
                     .formatted(
                         each.getValue().service(),
                         each.getValue().replica(),
-                        each.getValue().port(),
-                        each.getValue().protocol(),
+                        each.getValue().words(),
                         each.getKey().number()))
         .toList();
   }

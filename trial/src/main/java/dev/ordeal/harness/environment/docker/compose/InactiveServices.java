@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -14,12 +15,12 @@ import java.util.stream.Stream;
  */
 final class InactiveServices {
   private final StackIsolation isolation;
-  private final List<String> shared;
+  private final Supplier<Sharing> sharing;
   private final List<String> notes = new ArrayList<>();
 
-  InactiveServices(StackIsolation isolation, List<String> shared) {
+  InactiveServices(StackIsolation isolation, Supplier<Sharing> sharing) {
     this.isolation = isolation;
-    this.shared = shared;
+    this.sharing = sharing;
   }
 
   /** Returns a copy of the configuration of the active services that has the inactive ones too. */
@@ -48,7 +49,7 @@ final class InactiveServices {
     part.root().withObjectProperty("services").remove(others);
     try {
       part = part.without(others);
-      isolation.apply(part.copy(), new Sharing(shared));
+      isolation.apply(part.copy(), sharing.get());
     } catch (EnvironmentException e) {
       notes.add("the tests cannot run service %s: %s".formatted(name, e.getMessage()));
       return;

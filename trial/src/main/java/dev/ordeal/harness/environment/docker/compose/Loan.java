@@ -76,6 +76,11 @@ record Loan(
     return addresses;
   }
 
+  static boolean hasIpv6(InspectContainerResponse container) {
+    return container.getNetworkSettings().getNetworks().values().stream()
+        .anyMatch(each -> !Objects.toString(each.getGlobalIPv6Address(), "").isEmpty());
+  }
+
   /**
    * Records the loan in the engine.
    *

@@ -27,6 +27,15 @@ record NetworkIsolation(ComposeConfig config, String project, Sharing sharing, L
     }
   }
 
+  /** Returns the external networks of a configuration that a copy gets empty ones for. */
+  static List<String> replaced(ComposeConfig config, String project, List<String> shared) {
+    return ComposeConfig.section(config.root(), "networks").entrySet().stream()
+        .filter(each -> ComposeConfig.isExternal(each.getValue()))
+        .map(each -> ComposeConfig.name(each.getKey(), each.getValue(), project))
+        .filter(name -> !shared.contains(name))
+        .toList();
+  }
+
   private void isolate(String key, ObjectNode network) throws EnvironmentException {
     String name = ComposeConfig.name(key, network, project);
     if (sharing.allows(name)) {

@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * harness, because Compose puts no labels of ours on what it creates.
  */
 record OwnProject(DockerClient client, String name) implements Leftover {
+  /** The label of the helper that guards a project's way out. Its value is the project. */
+  static final String GUARD = "dev.ordeal.guard";
+
   private static final Pattern NAME = Pattern.compile("ordeal-(\\d+)-(\\w+)-(\\w{8})-\\d+");
   private static final Logger log = LoggerFactory.getLogger(OwnProject.class);
   private static final int LOGGED_LINES = 200;
@@ -55,6 +58,7 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     all.containersWith(label).forEach(each -> names.add(each.getLabels().get(label)));
     all.volumesWith(label).forEach(each -> names.add(each.getLabels().get(label)));
     all.networksWith(label).forEach(each -> names.add(each.getLabels().get(label)));
+    all.containersWith(GUARD).forEach(each -> names.add(each.getLabels().get(GUARD)));
     return names.stream()
         .filter(OwnProject::isDead)
         .map(name -> new OwnProject(client, name))
@@ -87,9 +91,9 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     String label = ProjectContainers.PROJECT + "=" + name;
     List<String> left = new ArrayList<>();
     try {
-      for (Container each : all.containers(Map.of(ProjectContainers.PROJECT, name))) {
-        left.addAll(
-            DockerCleanup.attempt("container " + DockerCleanup.name(each), () -> all.remove(each)));
+      removeContainers(ProjectContainers.PROJECT, left);
+      if (left.isEmpty()) {
+        removeContainers(GUARD, left);
       }
       for (InspectVolumeResponse each : all.volumesWith(label)) {
         left.addAll(DockerCleanup.attempt("volume " + each.getName(), () -> all.remove(each)));
@@ -108,6 +112,14 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     }
     if (!left.isEmpty()) {
       throw new EnvironmentException("not removed: " + String.join("; ", left));
+    }
+  }
+
+  private void removeContainers(String label, List<String> left) {
+    DockerCleanup all = new DockerCleanup(client);
+    for (Container each : all.containers(Map.of(label, name))) {
+      left.addAll(
+          DockerCleanup.attempt("container " + DockerCleanup.name(each), () -> all.remove(each)));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.docker.compose;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.harness.environment.egress.SharedHosts;
 import dev.ordeal.harness.stack.PortMapping;
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -20,17 +21,7 @@ import java.util.stream.Stream;
 
 /** Rewrites services so that they use none of the user's containers, image tags and ports. */
 final class ServiceIsolation {
-  /** The name under which this machine's namespaces and addresses are shared. */
-  private static final String HOST = "host";
-
-  /** Docker Desktop, Podman and Lima resolve their names without any {@code extra_hosts}. */
-  private static final Set<String> NAMES_OF_MACHINE =
-      Set.of(
-          "host-gateway",
-          "host.docker.internal",
-          "gateway.docker.internal",
-          "host.containers.internal",
-          "host.lima.internal");
+  private static final String HOST = SharedHosts.HOST;
 
   private static final String CONTAINER = "container:";
 
@@ -62,7 +53,7 @@ final class ServiceIsolation {
    * @param ofMachine the addresses of this machine
    */
   void apply(Predicate<String> hasClients, List<InetAddress> ofMachine) {
-    Set<String> outer = new HashSet<>(NAMES_OF_MACHINE);
+    Set<String> outer = new HashSet<>(SharedHosts.NAMES_OF_MACHINE);
     ofMachine.stream()
         .filter(each -> !each.isLoopbackAddress())
         .forEach(each -> outer.add(each.getHostAddress()));
@@ -176,6 +167,10 @@ final class ServiceIsolation {
   private void waysOut(String name, ObjectNode service, Set<String> outer) {
     Stream.of((settings(service) + " " + service.path("extra_hosts")).split("[^\\w.-]+"))
         .filter(word -> outer.contains(word.toLowerCase(Locale.ROOT)))
+        .filter(
+            word ->
+                sharing.allows(HOST)
+                    || !(sharing.hosts().mentions(word) || sharing.hosts().mentions(HOST)))
         .forEach(
             address ->
                 sharing.require(

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker.compose;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.egress.SharedHosts;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 /** What {@code --share} allows one trial to use as it is, although it is the user's. */
 final class Sharing {
   private final List<String> allowed;
+  private final SharedHosts hosts;
   private final Set<String> offered = new TreeSet<>();
   private final Set<String> used = new TreeSet<>();
 
@@ -21,7 +23,22 @@ final class Sharing {
   private final Map<String, String> refused = new LinkedHashMap<>();
 
   Sharing(List<String> allowed) {
+    this(allowed, SharedHosts.NONE);
+  }
+
+  /** Takes some of the names as hosts, unless they turn out to be resources. */
+  Sharing(List<String> allowed, SharedHosts hosts) {
     this.allowed = allowed;
+    this.hosts = hosts;
+  }
+
+  SharedHosts hosts() {
+    return hosts;
+  }
+
+  /** Returns whether the trial uses something of the user's that its copies would have to share. */
+  boolean usesResources() {
+    return !used.isEmpty();
   }
 
   /** Returns whether the user has named a volume, network, container, port or absolute path. */
@@ -56,9 +73,9 @@ final class Sharing {
   /** Refuses a name that nothing has asked about. */
   void checkNames() throws EnvironmentException {
     for (String name : allowed) {
-      if (!used.contains(name)) {
+      if (!used.contains(name) && !hosts.names().contains(name)) {
         throw EnvironmentException.refusal(
-            "--share: the trial uses nothing called '%s'%s"
+            "--share: the trial uses nothing called '%s'%s; a search also takes hosts, such as api.example.org"
                 .formatted(name, offered.isEmpty() ? "" : ", only " + String.join(", ", offered)));
       }
     }

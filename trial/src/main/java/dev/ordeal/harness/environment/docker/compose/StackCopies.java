@@ -3,6 +3,8 @@ package dev.ordeal.harness.environment.docker.compose;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.harness.environment.egress.Egress;
+import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.stack.Stack;
 import java.io.IOException;
 import java.util.List;
@@ -30,6 +32,9 @@ public abstract class StackCopies implements RealStack.Copies {
 
   private boolean isAlone;
   private boolean lacksNames;
+  private final EgressPolicy egress = new EgressPolicy();
+  private Optional<String> obstacle = Optional.empty();
+  private volatile List<String> replacedNetworks = List.of();
   private Optional<HostPorts> ports = Optional.empty();
   private final List<OwnProject> launched = new CopyOnWriteArrayList<>();
 
@@ -39,7 +44,40 @@ public abstract class StackCopies implements RealStack.Copies {
   }
 
   /** How one more copy is launched. */
-  public record Launch(StackCopies copies, boolean onlyCreates) {}
+  public record Launch(StackCopies copies, boolean onlyCreates) {
+    EgressGuard guard(OwnProject project) {
+      return new EgressGuard(project, new Egress(copies.egress, System::nanoTime, !onlyCreates));
+    }
+  }
+
+  @Override
+  public EgressPolicy egress() {
+    return egress;
+  }
+
+  synchronized void allowOnlyOne(String why) {
+    isAlone = true;
+    obstacle = obstacle.or(() -> Optional.of(why));
+  }
+
+  @Override
+  public synchronized Optional<String> obstacle() {
+    return obstacle;
+  }
+
+  /** Hears for which of the user's external networks each copy gets an empty one. */
+  void replace(List<String> networks) {
+    replacedNetworks = networks;
+  }
+
+  @Override
+  public List<String> hindrances() {
+    return replacedNetworks.stream()
+        .map(
+            "Ordeal has replaced your external network %s by an empty one; if the stack needs a server there, add --share %1$s."
+                ::formatted)
+        .toList();
+  }
 
   @Override
   public synchronized boolean runAlone() {
@@ -64,6 +102,7 @@ public abstract class StackCopies implements RealStack.Copies {
     if (ports.isEmpty()) {
       try {
         ports = Optional.of(new HostPorts(client, stack));
+        ports.get().obstacle().ifPresent(this::allowOnlyOne);
       } catch (IOException e) {
         throw new EnvironmentException("cannot hold the published ports: " + e.getMessage(), e);
       }

@@ -1,10 +1,15 @@
 package dev.ordeal.harness.environment.local.link;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +24,9 @@ import java.util.Optional;
  * <p>This type is internal.
  */
 public final class PortRelay implements AutoCloseable {
+  private static final int FIRST_UNPRIVILEGED = 1024;
+  private static final int CAP_NET_BIND_SERVICE = 10;
+
   /** A port that the relay holds. */
   public record Port(int number, boolean isUdp) {}
 
@@ -51,6 +59,23 @@ public final class PortRelay implements AutoCloseable {
         addresses.add(address);
       }
     }
+  }
+
+  /** Returns false for a low port, such as 80, that the system keeps for root. */
+  public static boolean mayHold(int port) throws IOException {
+    Path status = Path.of("/proc/self/status");
+    if (!Files.exists(status)) {
+      return port >= FIRST_UNPRIVILEGED || System.getProperty("user.name").equals("root");
+    }
+    Path limit = Path.of("/proc/sys/net/ipv4/ip_unprivileged_port_start");
+    return port
+            >= (Files.exists(limit)
+                ? Integer.parseInt(Files.readAllLines(limit).get(0))
+                : FIRST_UNPRIVILEGED)
+        || Files.readAllLines(status, ISO_8859_1).stream()
+            .filter(line -> line.startsWith("CapEff:"))
+            .map(line -> new BigInteger(line.replaceFirst(".*\\s", ""), 16))
+            .anyMatch(capabilities -> capabilities.testBit(CAP_NET_BIND_SERVICE));
   }
 
   /** Holds the first free port among the choices. Without choices, the kernel picks one. */

@@ -3,16 +3,13 @@
 # container's network and sees packets through a queue of the kernel (nfnetlink_queue). So it also works
 # on connections that are older than itself, and the server keeps seeing its callers' addresses.
 #
-# With the argument "send" it opens no queue, and only makes calls of its own.
-#
 # A call is what a client sends on a new connection, or after a reply. DATA is hexadecimal.
 #
 # It prints:
 #   ready
 #   call ID ADDRESS PORT first|later DATA
 #                               a call of a connection begins, and waits for one of the five decisions below
-#   sent ID DATA                the bytes of a recorded call; none for what is sent while a reply is held,
-#                               or once a call of "send" has been delivered
+#   sent ID DATA                the bytes of a recorded call; none for what is sent while a reply is held
 #   answer ID DATA              the bytes of a recorded reply; of any other only that it has begun
 #   closed ID caller|server     an end has closed the connection of a recorded or held call
 #   synced
@@ -21,15 +18,14 @@
 #   pass | record | reset | drop_reply | hold_reply
 #   ignore ADDRESS...           passes the calls from these addresses unreported, and prints "synced"
 #   detach ID                   resets a call for its client only; the server keeps working on it
-#   send ID ADDRESS PORT DATA   makes a recorded call of its own
-#   end ID                      releases a held reply, or ends a call that was detached or sent
+#   end ID                      releases a held reply, or ends a call that was detached
 use strict;
 use warnings;
 use IO::Select;
-use Socket qw(:DEFAULT MSG_DONTWAIT SOCK_NONBLOCK);
+use Socket qw(:DEFAULT MSG_DONTWAIT);
 
 # Constants of Linux, and of linux/netfilter/nfnetlink_queue.h.
-my ($AF_NETLINK, $NETLINK_NETFILTER, $SO_RCVBUFFORCE, $IPPROTO_RAW, $SIOCOUTQ) = (16, 12, 33, 255, 0x5411);
+my ($AF_NETLINK, $NETLINK_NETFILTER, $SO_RCVBUFFORCE, $IPPROTO_RAW) = (16, 12, 33, 255);
 my ($QUEUE_SUBSYSTEM, $PACKET, $VERDICT, $CONFIG) = (3, 0, 1, 2);
 my ($PACKET_HEADER, $PAYLOAD, $VERDICT_HEADER) = (1, 10, 2);
 my ($CONFIG_COMMAND, $CONFIG_COPY, $CONFIG_MASK, $CONFIG_FLAGS) = (1, 2, 4, 5);
@@ -46,7 +42,6 @@ my $HELD_PACKETS   = 100;
 my ($netlink, $raw, $iptables);
 my %connections;    # by the addresses and ports of both ends
 my %calls;          # the connections of recorded and held calls, by id
-my %own;            # the calls of "send", by id
 my %ignored;
 my ($input, $last_id) = ('', 0);
 
@@ -233,17 +228,8 @@ sub detach {
     reset_client($it);
 }
 
-# A request that the server has not taken yet is reset. After a plain close, TCP would deliver it up to a
-# minute later, and a server that had accepted its connection would wait for it.
-sub abort_if_undelivered {
-    my ($socket) = @_;
-    ioctl($socket, $SIOCOUTQ, my $unacknowledged = pack('i', 0));
-    setsockopt($socket, SOL_SOCKET, SO_LINGER, pack('i i', 1, 0)) if unpack('i', $unacknowledged);
-}
-
 sub end_call {
     my ($id) = @_;
-    abort_if_undelivered((delete $own{$id})->{socket}) if $own{$id};
     my $it = delete $calls{$id} or return;
     verdict($ACCEPT, $_) for @{delete $it->{held} // []};
     $it->{decision} = 'ignored';
@@ -251,26 +237,6 @@ sub end_call {
         $it->{server_awaits} = $it->{client_sent};
         reset_both($it);
     }
-}
-
-sub send_call {
-    my ($id, $address, $port, $hex) = @_;
-    socket(my $socket, AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0) or die "socket: $!\n";
-    connect($socket, pack_sockaddr_in($port, inet_aton($address)));
-    $own{$id} = {id => $id, socket => $socket, unsent => pack('H*', $hex)};
-}
-
-sub continue_own {
-    my ($it) = @_;
-    my $written = $it->{unsent} eq '' ? 0 : syswrite($it->{socket}, $it->{unsent});
-    substr($it->{unsent}, 0, $written // 0, '');
-    print "sent $it->{id} \n" if $written && $it->{unsent} eq '';
-    my $read = sysread($it->{socket}, my $data, 1 << 16);
-    return if !defined $read && $!{EAGAIN};
-    record($it, 'answer', $data) if $read;
-    return if $read && $it->{answer} < $RECORDED_BYTES;
-    print "closed $it->{id} server\n";
-    delete $own{$it->{id}};
 }
 
 # When the harness is gone, so is the queue, and all packets pass.
@@ -284,8 +250,6 @@ sub obey {
         print "synced\n";
     } elsif ($verb eq 'detach') {
         detach($calls{$words[0]}) if $calls{$words[0]};
-    } elsif ($verb eq 'send') {
-        send_call(@words);
     } elsif ($verb eq 'end') {
         end_call(@words);
     } else {
@@ -296,14 +260,11 @@ sub obey {
 
 $| = 1;
 $SIG{PIPE} = 'IGNORE';
-open_queue() if $ARGV[0] eq 'tap';
+open_queue();
 print "ready\n";
 while (1) {
-    my $readers = IO::Select->new(\*STDIN, $netlink // (), map { $_->{socket} } values %own);
-    my $writers = IO::Select->new(map { $_->{socket} } grep { $_->{unsent} ne '' } values %own);
-    my ($readable) = IO::Select->select($readers, $writers, undef);
-    read_input() if grep { fileno $_ == fileno STDIN } @{$readable // []};
-    read_packets() if $netlink;
+    my @readable = IO::Select->new(\*STDIN, $netlink)->can_read;
+    read_input() if grep { fileno $_ == fileno STDIN } @readable;
+    read_packets();
     obey() while $input =~ /\n/;
-    continue_own($_) for map { $own{$_} } keys %own;
 }

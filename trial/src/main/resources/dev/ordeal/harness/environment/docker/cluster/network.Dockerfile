@@ -5,4 +5,5 @@ RUN apt-get update -qq \
  && rm -rf /var/lib/apt/lists/*
 COPY network.pl /usr/local/bin/ordeal-network
 COPY calls.pl /usr/local/bin/ordeal-calls
-RUN chmod 755 /usr/local/bin/ordeal-network /usr/local/bin/ordeal-calls
+COPY egress.pl /usr/local/bin/ordeal-egress
+RUN chmod 755 /usr/local/bin/ordeal-*

@@ -1,10 +1,9 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.harness.environment;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.history.text.Resources;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,10 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/**
- * Runs the program of the relay's pod on this machine, against a server that has stopped reading.
- */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "the pod runs Linux")
+/** Runs the relay's program on this machine, against a server that has stopped reading. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the relay runs on Linux")
 class RelayProgramTests {
   /** More than the server's buffer holds, and less than the relay can hand to its kernel. */
   private static final int REQUEST_BYTES = 16 << 10;
@@ -37,7 +34,7 @@ class RelayProgramTests {
     server = new ServerSocket();
     server.setReceiveBufferSize(1 << 10);
     server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    relay = new ProcessBuilder("perl", "-e", Resources.text(Relay.class, "relay.pl")).start();
+    relay = new ProcessBuilder("perl", "-e", RelayClient.PROGRAM).start();
     open(1);
     accepted = server.accept();
     tell("data 1 " + "61".repeat(REQUEST_BYTES));

@@ -1,5 +1,5 @@
-# Makes TCP connections from a pod, and carries them all over its standard input and output. Unlike
-# with kubectl port-forward, a connection that is refused or reset disturbs no other. DATA is hexadecimal.
+# Makes TCP connections from a pod or a container, and carries them all over its standard input and output.
+# Unlike with kubectl port-forward, a connection that is refused or reset disturbs no other. DATA is hexadecimal.
 #
 # It reads:  open ID HOST PORT | data ID DATA | shut ID | close ID | ping
 # It prints: ready | open ID | data ID DATA | end ID | reset ID

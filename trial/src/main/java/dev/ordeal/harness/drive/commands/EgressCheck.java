@@ -1,0 +1,125 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.egress.Destination;
+import dev.ordeal.harness.environment.egress.Egress;
+import dev.ordeal.harness.environment.egress.EgressPolicy;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.TrafficMode;
+import dev.ordeal.report.search.Diagnosis;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Finds which requests may be repeated on one copy without leading outside, and keeps a closed way
+ * out from being blamed on the stack.
+ */
+final class EgressCheck {
+  /** How long a worker gets to call the outside after the recorded runs of the tests. */
+  private static final long WORKER_NANOS = 10_000_000_000L;
+
+  private final RunningTrial trial;
+  private final Containers containers;
+  private final Optional<Egress> egress;
+  private long usesBeforePasses;
+  private boolean lastPassed;
+
+  EgressCheck(RunningTrial trial, Optional<TrafficRecorder> recorder) {
+    this.trial = trial;
+    containers = (Containers) trial.deployment();
+    egress = containers.egress();
+    egress.ifPresent(way -> recorder.ifPresent(runs -> way.follow(runs::underWay)));
+  }
+
+  void runBegins() {
+    if (!lastPassed) {
+      usesBeforePasses = egress.map(Egress::usesBesideWrites).orElse(0L);
+    }
+  }
+
+  void ran(Observation run) {
+    lastPassed = run.isGood();
+  }
+
+  /** Hears that the tests are about to run for the first time, after any set-up. */
+  void endSetup() {
+    lastPassed = false;
+  }
+
+  /**
+   * Hears that the tests have passed twice on the fresh copy.
+   *
+   * @param then hears what may be sent again
+   * @param unfit hears instead why the copy cannot be used
+   */
+  void started(TrafficMode asked, Consumer<TrafficMode> then, Consumer<String> unfit) {
+    if (egress.isEmpty()) {
+      then.accept(TrafficMode.OFF);
+      return;
+    }
+    Egress way = egress.get();
+    if (!way.started()) {
+      unfit.accept("The tests passed only after Ordeal had opened the way out.");
+      return;
+    }
+    EgressPolicy.State state = way.policy().state();
+    Runnable decide =
+        () -> {
+          way.endStart();
+          then.accept(asked.within(state, way.usesBesideWrites() == usesBeforePasses));
+        };
+    if (state == EgressPolicy.State.OPEN) {
+      trial.scheduler().schedule(trial.scheduler().now() + WORKER_NANOS, decide);
+    } else {
+      decide.run();
+    }
+  }
+
+  /** Hears that items are not finished even without a fault. Their worker may need the outside. */
+  void itemsFail() {
+    egress.filter(way -> !way.refusals().isEmpty()).ifPresent(way -> way.policy().suspectNeed());
+  }
+
+  /**
+   * Adds the refused connections to a result that is no pass. If the stack stays broken whatever is
+   * restarted, and has never worked without one of them, Ordeal itself may be the cause.
+   */
+  RecoveryResult explain(RecoveryResult result, boolean wasRepaired) {
+    if (result.outcome().isPass()) {
+      egress.ifPresent(Egress::passed);
+    }
+    List<Destination> refused = egress.map(Egress::refusals).orElse(List.of());
+    if (refused.isEmpty()) {
+      return result;
+    }
+    Egress way = egress.get();
+    if (result.outcome().isUnfit() && hasCrashedWithoutFault(refused)) {
+      way.policy().suspectNeed();
+    }
+    if (result.outcome() == Outcome.BROKEN && !wasRepaired && !way.newRefusals().isEmpty()) {
+      return RecoveryResult.of(
+          Outcome.UNCLEAR, result.words() + " " + words(way.newRefusals()) + ".");
+    }
+    return result.outcome().isFailure()
+        ? result.with(new Diagnosis.Line("outside", words(refused)))
+        : result.withSentence(words(refused) + ".");
+  }
+
+  private boolean hasCrashedWithoutFault(List<Destination> refused) {
+    return trial.recorder().effectiveFaults() == 0
+        && containers.statuses().stream()
+            .filter(each -> !each.crashes().isEmpty())
+            .anyMatch(
+                each ->
+                    refused.stream().map(Destination::service).anyMatch(each.service()::equals));
+  }
+
+  private static String words(List<Destination> refused) {
+    return "Ordeal has closed the way out, and refused the connections from %s; if that is the cause, add %s"
+        .formatted(Destination.words(refused), Destination.shareOption(refused));
+  }
+}

@@ -1,0 +1,124 @@
+package dev.ordeal.harness.environment.egress;
+
+import dev.ordeal.harness.environment.egress.EgressPolicy.State;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** The way out of one copy of a stack, for all hosts that are not shared. Thread-safe. */
+public final class Egress {
+  /** What the tests have under way. */
+  public enum Request {
+    NONE,
+    /** A read, perhaps beside writes. */
+    READ,
+    WRITE
+  }
+
+  private final EgressPolicy policy;
+  private final LongSupplier clock;
+  private final boolean mayOpen;
+  private final Map<Destination, Long> firstRefusedNanos = new LinkedHashMap<>();
+  private final Set<Destination> refusedSincePass = new LinkedHashSet<>();
+  private volatile Supplier<Request> underWay = () -> Request.NONE;
+  private Optional<Destination> unasked = Optional.empty();
+  private long usesBesideWrites;
+  private boolean hasOpened;
+
+  /**
+   * Begins to follow a copy.
+   *
+   * @param mayOpen false if its start is interrupted, and so says nothing of what the stack needs
+   */
+  public Egress(EgressPolicy policy, LongSupplier clock, boolean mayOpen) {
+    this.policy = policy;
+    this.clock = clock;
+    this.mayOpen = mayOpen;
+  }
+
+  public EgressPolicy policy() {
+    return policy;
+  }
+
+  /** Hears of a new connection, and returns whether it may leave. */
+  public synchronized boolean connects(Destination to) {
+    sends(to);
+    long now = clock.getAsLong();
+    State state = policy.state();
+    hasOpened |=
+        state == State.UNDECIDED
+            && mayOpen
+            && now - firstRefusedNanos.getOrDefault(to, now) > policy.patienceNanos();
+    boolean leaves = state == State.UNDECIDED ? hasOpened : state != State.CLOSED;
+    if (!leaves) {
+      firstRefusedNanos.putIfAbsent(to, now);
+      refusedSincePass.add(to);
+    }
+    policy.count(to, leaves);
+    return leaves;
+  }
+
+  /** Hears of data on a connection that has left. */
+  public synchronized void sends(Destination to) {
+    Request request = underWay.get();
+    usesBesideWrites += request == Request.WRITE ? 0 : 1;
+    if (request == Request.NONE) {
+      unasked = unasked.or(() -> Optional.of(to));
+    }
+  }
+
+  /** Sets what says, in any thread, which request of the tests may cause a connection. */
+  public void follow(Supplier<Request> requests) {
+    underWay = requests;
+  }
+
+  /** Counts the connections and their packets of data that no write of the tests explains. */
+  public synchronized long usesBesideWrites() {
+    return usesBesideWrites;
+  }
+
+  /**
+   * Hears that the tests pass for the first time, and returns whether the copy may go on. From then
+   * on its way out never changes, since a worker could deliver what repeated requests have queued.
+   */
+  public synchronized boolean started() {
+    boolean goesOn =
+        policy.started(
+            firstRefusedNanos.values().stream()
+                .findFirst()
+                .filter(any -> hasOpened)
+                .map(first -> clock.getAsLong() - first));
+    if (goesOn) {
+      passed();
+    }
+    return goesOn;
+  }
+
+  /** Tells the policy whether the stack has called the outside by itself so far. */
+  public synchronized void endStart() {
+    unasked.ifPresent(policy::calledUnasked);
+  }
+
+  /** Hears that the stack works, although it has been refused. */
+  public synchronized void passed() {
+    if (policy.state() == State.CLOSED) {
+      policy.passedWithout(refusedSincePass);
+    }
+    refusedSincePass.clear();
+  }
+
+  /** Returns what was refused since the stack last worked. */
+  public synchronized List<Destination> refusals() {
+    return List.copyOf(refusedSincePass);
+  }
+
+  /** Returns those of the {@link #refusals} without which the stack has never been seen to work. */
+  public synchronized List<Destination> newRefusals() {
+    return refusedSincePass.stream().filter(each -> !policy.isNeedless(each)).toList();
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * Decides whether the real copies of a stack may connect to hosts outside, and does no I/O. Read
+ * {@link dev.ordeal.harness.environment.egress.EgressPolicy} first.
+ *
+ * <p>This package is internal.
+ */
+package dev.ordeal.harness.environment.egress;

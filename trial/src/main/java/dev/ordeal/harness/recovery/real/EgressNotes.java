@@ -1,0 +1,85 @@
+package dev.ordeal.harness.recovery.real;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.egress.Destination;
+import dev.ordeal.harness.environment.egress.EgressPolicy;
+import dev.ordeal.harness.recovery.TrafficMode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tells the user what leaves the copies of a stack. */
+public record EgressNotes(EgressPolicy policy) {
+  /** Says why a stack is started again. */
+  public String of(EgressPolicy.Retry retry) {
+    return switch (retry) {
+      case CLOSED_FOR_LONGER ->
+          "the stack started only after Ordeal had allowed the connections from %s. In case it was only slow, a fresh copy gets longer without them"
+              .formatted(Destination.words(policy.wanted()));
+      case OPENED ->
+          "the stack failed while Ordeal refused the connections from %s, so it starts again with the way out open"
+              .formatted(Destination.words(policy.wanted()));
+    };
+  }
+
+  /**
+   * Says what can leave, once the tests have passed.
+   *
+   * @param runs says how often the tests will run
+   */
+  public String beforeFaults(TrafficMode asked, String runs) {
+    List<Destination> wanted = policy.wanted();
+    return switch (policy.state()) {
+      case CLOSED, UNDECIDED ->
+          "the way out of the stack is closed, since its tests pass without the outside"
+              + (wanted.isEmpty()
+                  ? ""
+                  : ". Ordeal refuses the connections from " + Destination.words(wanted));
+      case OPEN ->
+          "the stack needs the outside, and connects from %s. The tests will run %s, and each run can reach these hosts. Ordeal repeats no write; if thousands would do no harm there, add %s"
+              .formatted(Destination.words(wanted), runs, Destination.shareOption(wanted));
+      case UNSEEN ->
+          "Ordeal cannot see what leaves the stack, since "
+              + policy.whyUnseen().orElseThrow()
+              + switch (asked) {
+                case AUTO ->
+                    ". So it repeats only reads; if no write can reach a real service, add --set traffic=requests";
+                case REQUESTS -> ". It repeats writes all the same, as traffic=requests asks";
+                case READS, TESTS, OFF -> "";
+              };
+    };
+  }
+
+  public long left() {
+    return sum(policy.left());
+  }
+
+  private static long sum(Map<Destination, Long> counts) {
+    return counts.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** Says how many connections have left, and how many were refused, if Ordeal has seen them. */
+  public Optional<String> tally() {
+    Map<Destination, Long> left = policy.left();
+    Map<Destination, Long> refused = policy.refused();
+    String ofLeft =
+        left.isEmpty()
+            ? "no connection left the stack"
+            : "%s left the stack, from %s"
+                .formatted(
+                    Phrases.count(sum(left), "connection"), Destination.words(left.keySet()));
+    String ofRefused =
+        refused.isEmpty()
+            ? ""
+            : "; Ordeal refused %s, from %s"
+                .formatted(Phrases.number(sum(refused)), Destination.words(refused.keySet()));
+    return Optional.of(ofLeft + ofRefused)
+        .filter(
+            any ->
+                switch (policy.state()) {
+                  case CLOSED, OPEN -> true;
+                  case UNDECIDED -> !left.isEmpty() || !refused.isEmpty();
+                  case UNSEEN -> false;
+                });
+  }
+}
