@@ -8,8 +8,12 @@
 # These answer 502 as well, and differ in how they start or stop:
 #   slow      takes 200 ms, and exits at its stop signal      drains   takes as long, and finishes first
 #   locks     migrates under a lock that a kill leaves behind  unlocks  migrates in spite of that lock
+# A second argument makes it send mail to outside.pl:
+#   needs     for each write, which fails without it           later    two seconds after each write
+#   reads     for each read, which fails without it            fatal    as later, and exits if that fails
+#   installs  at each start, which fails without it            again    the same, except at its first start
 use IO::Socket::INET;
-my ($variant) = @ARGV;
+my ($variant, $mails) = @ARGV;
 my ($connections, $is_locked, $has_missed, %later, %writes, %old) = (5);
 $SIG{PIPE} = 'IGNORE';
 $SIG{ALRM} = sub { die "timed out\n" };
@@ -28,8 +32,24 @@ sub store {
   return @answer;
 }
 
+sub mail {
+  my $service = IO::Socket::INET->new('mail.example.test:8025') or return 0;
+  print $service "to $_[0] by mail.example.test\n";
+  return scalar <$service>;
+}
+
+sub mail_later {
+  $SIG{CHLD} = 'IGNORE';
+  return if fork;
+  sleep 2;
+  mail(@_) or $mails eq 'fatal' and kill 'KILL', getppid;
+  exit;
+}
+
 sub answer {
   my ($method, $key, $value) = @_;
+  return 502 if $mails eq ($method eq 'GET' ? 'reads' : 'needs') && !mail($key);
+  mail_later($key) if $mails =~ /later|fatal/ && $method eq 'PUT';
   $old{$key} = 1 unless $has_missed;
   $is_locked ||= ($variant eq 'limits' || $variant eq 'wary' && $method eq 'PUT' && !$old{$key}) && ++$writes{$key} > 20;
   return 503 if $connections == 0 || $is_locked;
@@ -42,6 +62,8 @@ sub answer {
   $later{$key} = [time + 3, $value] if $variant eq 'retries' && $method eq 'PUT';
   return $method eq 'PUT' && $variant =~ /planted|retries/ ? (200, $value) : 502;
 }
+
+mail('packages') or die "fatal: cannot install\n" if $mails eq 'installs' || $mails eq 'again' && !mkdir '/started';
 
 if ($variant =~ /locks/) {
   my $lock;

@@ -7,6 +7,7 @@ import static dev.ordeal.harness.cli.PlantedFront.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.installed.UserCache;
 import dev.ordeal.report.search.RecoveryCell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,15 +102,56 @@ class KubernetesInputTests {
           s/- name: store$/&\\n          livenessProbe: {tcpSocket: {port: 1}, periodSeconds: 1}/;s/{port: 8080}, period/{port: 1}, period/ | failed liveness probe
           """)
   void a_pod_that_never_runs_or_serves_is_explained(String edit, String words) throws IOException {
-    Path manifests =
-        Files.writeString(
-            folder.resolve("all.yaml"),
-            shell(
-                "helm template %s --skip-tests | sed 's/, namespace: default//; %s'"
-                    .formatted(CHART, edit)));
-    chart.useManifests(manifests);
+    useEdited(edit, "");
 
     assertEnds(chart.explore("", "--set=setup-limit=40s"), 2, words);
+  }
+
+  private void useEdited(String edit, String more) throws IOException {
+    String rendered =
+        shell(
+            "helm template %s --skip-tests | sed 's/, namespace: default//; %s'"
+                .formatted(CHART, edit));
+    chart.useManifests(Files.writeString(folder.resolve("all.yaml"), rendered + "\n---\n" + more));
+  }
+
+  @Test
+  void the_short_address_of_a_service_in_another_namespace_is_refused() throws IOException {
+    useEdited(
+        "",
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: db}, data: {a: settings.live, b: 'db.live:5432'}}");
+    shell(
+        KUBECTL
+            + "create namespace live; "
+            + KUBECTL
+            + "-n live create service clusterip db --tcp 5432");
+    try {
+      assertEnds(
+          chart.explore(""),
+          254,
+          "ConfigMap db has the address db.live in the namespace live",
+          "--share live");
+    } finally {
+      shell(KUBECTL + "delete namespace live");
+    }
+  }
+
+  @Test
+  void a_disk_that_outlives_its_copy_is_named_and_a_cron_job_can_be_the_tests() throws IOException {
+    useEdited(
+        "",
+        shell("helm template %s --show-only templates/hooks.yaml".formatted(CHART))
+            .replaceFirst(
+                "(?s).*kind: Job.*?name: smoke.*?spec:",
+                "apiVersion: batch/v1\nkind: CronJob\nmetadata: {name: smoke}\nspec:\n schedule: '* * * * *'\n jobTemplate:\n  spec:")
+            .replace("\n  template:", "\n   template:"));
+    chart.useContext(ADMIN);
+    chart.useTests("--set=tests=smoke");
+
+    Result result = chart.explore("", "--services=front", "--nemesis=evict");
+
+    assertEnds(
+        result, 0, "a new pod of CronJob smoke judges", "their reclaim policy is Retain", "pvc-");
   }
 
   private static String copyOf(String name, String harness) throws IOException {
@@ -123,6 +165,10 @@ class KubernetesInputTests {
   void only_the_copies_of_a_harness_that_has_died_are_removed() throws IOException {
     HarnessId own = HarnessId.own();
     String dead = copyOf("ordeal-dead", new HarnessId(own.pid(), "1", own.host()).toString());
+    Path marker = Files.createDirectories(UserCache.folder("namespaces")).resolve(dead);
+    Files.writeString(marker, "");
+    String ofClone =
+        copyOf("ordeal-of-clone", new HarnessId(own.pid(), "1", own.host()).toString());
     String colleagues = copyOf("ordeal-running", "1@1@elsewhere");
     String abandoned = copyOf("ordeal-abandoned", "2@1@elsewhere");
     String foreign = copyOf("not-of-ordeal", new HarnessId(own.pid(), "1", own.host()).toString());
@@ -138,13 +184,13 @@ class KubernetesInputTests {
       chart.explore("prepare: exit 1");
 
       assertThat(shell(KUBECTL + "get namespaces --field-selector status.phase=Active -o name"))
-          .contains(colleagues, foreign)
+          .contains(colleagues, ofClone, foreign)
           .doesNotContain(dead, abandoned);
     } finally {
       shell(
           KUBECTL
               + "delete namespaces --wait=false "
-              + String.join(" ", dead, colleagues, abandoned, foreign));
+              + String.join(" ", dead, colleagues, ofClone, abandoned, foreign));
     }
   }
 }

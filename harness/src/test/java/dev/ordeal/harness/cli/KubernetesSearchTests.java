@@ -38,10 +38,21 @@ class KubernetesSearchTests {
     chart.useTests("--", "sh", "-c", "kubectl get configmap code && " + chart.smokeTest());
 
     assertThat(search("", "front", "kill-container,evict,roll-out"))
-        .contains("nothing found", "Ordeal repeats 2 requests");
+        .contains(
+            "nothing found",
+            "cannot see what leaves the stack",
+            "Ordeal repeats 1 request of the tests (only reads)");
     assertThat(chart.cell("front", "kill").state()).isEqualTo(RecoveryCell.State.RECOVERED);
     assertThat(shell("grep -rh 'the key is' " + folder)).contains("the key is [masked]");
     assertThat(shell("grep -rlE 'value-of-the-key|header-value' " + folder)).isEmpty();
+  }
+
+  @Test
+  void writes_are_repeated_only_if_the_setting_asks_for_it() throws IOException {
+    Result result =
+        chart.explore("", "--services=store", "--nemesis=evict", "--set=traffic=requests");
+
+    assertEnds(result, 0, "Ordeal repeats 2 requests of the tests (1 write)");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery;
 
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import java.util.Optional;
 
 /**

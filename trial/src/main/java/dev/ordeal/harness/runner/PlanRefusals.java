@@ -7,7 +7,7 @@ import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.recovery.TrafficMode;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Judge;

@@ -7,7 +7,7 @@ import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.recovery.TrafficMode;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.HostAccess;

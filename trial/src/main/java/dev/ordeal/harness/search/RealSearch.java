@@ -14,8 +14,8 @@ import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
-import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.TrafficNote;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.recovery.real.EgressNotes;
 import dev.ordeal.harness.recovery.real.RealCells;
 import dev.ordeal.harness.recovery.real.RealPlace;
@@ -25,6 +25,7 @@ import dev.ordeal.harness.recovery.table.Report;
 import dev.ordeal.harness.recovery.table.TablePlanner;
 import dev.ordeal.harness.recovery.table.TableRun;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.CallRow;
@@ -60,6 +61,7 @@ import java.util.stream.Stream;
  */
 final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   private static final long SAVE_NANOS = 1_000_000_000L;
+  private static final long SLOW_START_NANOS = 45_000_000_000L;
 
   private record Settled(Cell cell, RecoveryResult result, boolean tookEffect) {}
 
@@ -94,6 +96,7 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   private long savedLeft;
 
   private long savedNanos;
+  private boolean hasExplainedStart;
 
   RealSearch(SearchPlan plan, SearchProgress progress, BooleanSupplier interrupted)
       throws IOException {
@@ -349,7 +352,12 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
     String runs =
         "about "
             + Phrases.count((cells + 2) * baseline.runsOfCell(), "time")
-            + (plan.space().breaksCalls() ? ", plus up to 40 for each call between services" : "");
+            + (plan.space().breaksCalls() ? ", plus up to 40 for each call between services" : "")
+            + target
+                .suite()
+                .flatMap(TestSuite::items)
+                .map(any -> ", beside many runs of your write command")
+                .orElse("");
     String words = egress.beforeFaults(workload.settings().get(CommandWorkload.TRAFFIC), runs);
     if (!notes.contains(words)) {
       noteTraffic(words);
@@ -378,6 +386,11 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   @Override
   public void working(String activity) {
     progress.working(activity);
+    if (!hasExplainedStart && System.nanoTime() - startNanos > SLOW_START_NANOS) {
+      Optional<String> refusals = egress.whileStarting();
+      refusals.ifPresent(progress::say);
+      hasExplainedStart = refusals.isPresent();
+    }
     // Ctrl-C prints the page as it was last saved.
     if (egress.left() != savedLeft && System.nanoTime() - savedNanos > SAVE_NANOS) {
       changed();

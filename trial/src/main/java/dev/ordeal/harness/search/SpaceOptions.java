@@ -9,7 +9,7 @@ import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.recovery.TrafficMode;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.runner.TrialSimulator;

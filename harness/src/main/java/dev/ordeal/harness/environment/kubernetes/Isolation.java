@@ -219,13 +219,13 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
         .map(address -> address.group(1))
         .filter(other -> !other.equals(namespace) && !shared.contains(other))
         .distinct()
-        .forEach(other -> found.add(addressIn(other, manifest)));
+        .forEach(other -> found.add(addressIn(other, "an address", manifest)));
     return found.build();
   }
 
-  private static String addressIn(String other, Manifest manifest) {
-    return "%s has an address in the namespace %s, which would get the copy's writes: use the Service's short name, or allow that with --share %2$s"
-        .formatted(manifest.id(), other);
+  private static String addressIn(String other, String address, Manifest manifest) {
+    return "%s has %s in the namespace %s, which would get the copy's writes: use the Service's short name, or allow that with --share %3$s"
+        .formatted(manifest.id(), address, other);
   }
 
   /**
@@ -247,12 +247,7 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
                             !shared.contains(name.group(2))
                                 && !new SharedHosts(shared).mentions(name.group()))
                     .filter(name -> mayExist.test(name.group(1), name.group(2)))
-                    .map(
-                        name ->
-                            addressIn(name.group(2), manifest)
-                                + " (the address is "
-                                + name.group()
-                                + ")"))
+                    .map(name -> addressIn(name.group(2), "the address " + name.group(), manifest)))
         .findFirst();
   }
 

@@ -102,6 +102,42 @@ class IsolationTests {
     assertThat(isolation(all).changes()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          postgres.prod | true
+          Postgres.PROD:5432 | true
+          postgres://user:word@pg-0.postgres.prod./shop | true
+          hosts:\\npostgres.prod | true
+          postgres.prod.example.org | false
+          postgres.production | false
+          postgres.allowed | false
+          settings.prod | false
+          """)
+  void a_short_address_is_refused_if_the_cluster_has_that_service(String value, boolean isRefused) {
+    Isolation isolation = isolation(object("v1", "ConfigMap", "`data`: {`url`: `" + value + "`}"));
+
+    assertThat(
+            isolation
+                .shortAddress(
+                    (name, namespace) ->
+                        name.equals("postgres") && List.of("prod", "allowed").contains(namespace))
+                .isPresent())
+        .isEqualTo(isRefused);
+  }
+
+  @Test
+  void a_cron_job_is_suspended() {
+    Isolation isolation = isolation(object("batch/v1", "CronJob", "`spec`: {`suspend`: false}"));
+
+    assertThat(isolation.objects())
+        .containsExactly(object("batch/v1", "CronJob", "`spec`: {`suspend`: true}"));
+    assertThat(isolation.changes())
+        .containsExactly("the copies suspend the schedule of CronJob web");
+  }
+
   @Test
   void a_copy_is_not_published_and_keeps_the_replicas_of_its_autoscaler() {
     Isolation isolation =

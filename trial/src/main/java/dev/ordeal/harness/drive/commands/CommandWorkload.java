@@ -1,6 +1,6 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.recovery.TrafficMode;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.registry.Unlisted;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;

@@ -8,11 +8,13 @@ import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.recovery.TrafficMode;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.report.search.Diagnosis;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Finds which requests may be repeated on one copy without leading outside, and keeps a closed way
@@ -27,6 +29,9 @@ final class EgressCheck {
   private final Optional<Egress> egress;
   private long usesBeforePasses;
   private boolean lastPassed;
+
+  /** Many services wait for another one by crashing, which says nothing of the outside. */
+  private Map<String, Integer> crashesAtStart = Map.of();
 
   EgressCheck(RunningTrial trial, Optional<TrafficRecorder> recorder) {
     this.trial = trial;
@@ -66,6 +71,7 @@ final class EgressCheck {
       unfit.accept("The tests passed only after Ordeal had opened the way out.");
       return;
     }
+    crashesAtStart = crashes();
     EgressPolicy.State state = way.policy().state();
     Runnable decide =
         () -> {
@@ -109,13 +115,19 @@ final class EgressCheck {
         : result.withSentence(words(refused) + ".");
   }
 
+  private Map<String, Integer> crashes() {
+    return containers.statuses().stream()
+        .collect(
+            Collectors.toMap(
+                Containers.Status::service, each -> each.crashes().size(), Integer::sum));
+  }
+
   private boolean hasCrashedWithoutFault(List<Destination> refused) {
+    Map<String, Integer> now = crashes();
     return trial.recorder().effectiveFaults() == 0
-        && containers.statuses().stream()
-            .filter(each -> !each.crashes().isEmpty())
-            .anyMatch(
-                each ->
-                    refused.stream().map(Destination::service).anyMatch(each.service()::equals));
+        && refused.stream()
+            .map(Destination::service)
+            .anyMatch(each -> now.getOrDefault(each, 0) > crashesAtStart.getOrDefault(each, 0));
   }
 
   private static String words(List<Destination> refused) {

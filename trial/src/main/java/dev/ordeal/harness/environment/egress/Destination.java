@@ -14,7 +14,7 @@ public record Destination(String service, List<String> hosts, int port, boolean 
   /** The name of the user's own machine, whichever of its addresses a service has used. */
   public static final String MACHINE = "host.docker.internal";
 
-  private static final int MOST_NAMED = 5;
+  private static final int MOST_NAMED = 20;
 
   /** Returns such as {@code api to mail.example.org:25}. */
   public String words() {
@@ -27,14 +27,14 @@ public record Destination(String service, List<String> hosts, int port, boolean 
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }
 
-  /** Lists the first few. */
+  /** Lists them, up to a number that only a crawler exceeds. */
   public static String words(Collection<Destination> all) {
     return Phrases.joined(
         all.stream().limit(MOST_NAMED).map(Destination::words).toList(),
         Math.max(0, all.size() - MOST_NAMED));
   }
 
-  /** Returns the option that allows the first few. */
+  /** Returns the option that allows them. */
   public static String shareOption(Collection<Destination> all) {
     return all.stream()
         .limit(MOST_NAMED)

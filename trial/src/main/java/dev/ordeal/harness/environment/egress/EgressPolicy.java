@@ -41,6 +41,7 @@ public final class EgressPolicy {
   }
 
   private State state = State.UNDECIDED;
+  private SharedHosts shared = SharedHosts.NONE;
   private Optional<String> whyUnseen = Optional.empty();
   private Optional<Long> secondPatienceNanos = Optional.empty();
   private boolean owesSecondTry;
@@ -57,6 +58,14 @@ public final class EgressPolicy {
 
   public synchronized State state() {
     return state;
+  }
+
+  public synchronized void share(SharedHosts hosts) {
+    shared = hosts;
+  }
+
+  public synchronized SharedHosts shared() {
+    return shared;
   }
 
   /** Gives up on the way out, unless earlier copies rely on it. Returns whether it has. */

@@ -38,9 +38,8 @@ public record SharedHosts(List<String> names) {
   }
 
   public boolean covers(String host, int port) {
-    String suffix = ":" + port;
     return names.stream()
-        .map(each -> each.endsWith(suffix) ? each.substring(0, each.lastIndexOf(':')) : each)
+        .map(each -> each.replaceFirst("^([^:]*):" + port + "$", "$1"))
         .anyMatch(each -> normal(each).equals(normal(host)));
   }
 

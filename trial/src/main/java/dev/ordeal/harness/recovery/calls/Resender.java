@@ -3,7 +3,6 @@ package dev.ordeal.harness.recovery.calls;
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.RequestSender;
-import dev.ordeal.harness.recovery.TrafficMode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -3,13 +3,27 @@ package dev.ordeal.harness.recovery.real;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.egress.Destination;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
-import dev.ordeal.harness.recovery.TrafficMode;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Tells the user what leaves the copies of a stack. */
 public record EgressNotes(EgressPolicy policy) {
+  /** Says what a start that takes long may be waiting for. */
+  public Optional<String> whileStarting() {
+    return Optional.of(policy.wanted())
+        .filter(
+            wanted ->
+                !wanted.isEmpty()
+                    && policy.state() == EgressPolicy.State.UNDECIDED
+                    && policy.left().isEmpty())
+        .map(
+            wanted ->
+                "Ordeal has refused the connections from %s. If the stack does not start within the setup-limit, it starts again with the way out open"
+                    .formatted(Destination.words(wanted)));
+  }
+
   /** Says why a stack is started again. */
   public String of(EgressPolicy.Retry retry) {
     return switch (retry) {
@@ -31,12 +45,16 @@ public record EgressNotes(EgressPolicy policy) {
     List<Destination> wanted = policy.wanted();
     return switch (policy.state()) {
       case CLOSED, UNDECIDED ->
-          "the way out of the stack is closed, since its tests pass without the outside"
+          "the way out of the stack is closed"
+              + (policy.shared().names().isEmpty()
+                  ? ""
+                  : " except to " + String.join(", ", policy.shared().names()))
+              + ", since its tests pass without it"
               + (wanted.isEmpty()
                   ? ""
                   : ". Ordeal refuses the connections from " + Destination.words(wanted));
       case OPEN ->
-          "the stack needs the outside, and connects from %s. The tests will run %s, and each run can reach these hosts. Ordeal repeats no write; if thousands would do no harm there, add %s"
+          "the stack needs the outside, and connects from %s. The tests will run %s, and more often if they fail. Each run can reach these hosts. Ordeal repeats no write; if thousands would do no harm there, add %s"
               .formatted(Destination.words(wanted), runs, Destination.shareOption(wanted));
       case UNSEEN ->
           "Ordeal cannot see what leaves the stack, since "
@@ -69,7 +87,7 @@ public record EgressNotes(EgressPolicy policy) {
                 .formatted(
                     Phrases.count(sum(left), "connection"), Destination.words(left.keySet()));
     String ofRefused =
-        refused.isEmpty()
+        refused.isEmpty() || policy.state() == EgressPolicy.State.OPEN
             ? ""
             : "; Ordeal refused %s, from %s"
                 .formatted(Phrases.number(sum(refused)), Destination.words(refused.keySet()));

@@ -7,7 +7,7 @@ import dev.ordeal.harness.environment.egress.Destination;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.TrafficMode;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.walk.WalkStep;
 import java.io.IOException;
@@ -100,9 +100,7 @@ public final class ScenarioRun implements RealTrial.Guide {
     EgressPolicy.State state = copies.egress().state();
     if (state == EgressPolicy.State.OPEN
         || (state == EgressPolicy.State.UNSEEN && asked.repeatsRequests())) {
-      note(
-          notes.beforeFaults(
-              asked, "about " + baseline.runsOfCell() + " times, and more often if they fail"));
+      note(notes.beforeFaults(asked, "about " + baseline.runsOfCell() + "  times"));
     }
   }
 

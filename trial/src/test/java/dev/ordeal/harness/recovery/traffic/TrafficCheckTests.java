@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.RequestSender;
-import dev.ordeal.harness.recovery.TrafficMode;
 import dev.ordeal.harness.recovery.calls.CallNames;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.recovery.calls.Resender;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

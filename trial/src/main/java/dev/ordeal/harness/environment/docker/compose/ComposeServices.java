@@ -303,6 +303,10 @@ public final class ComposeServices {
       config = resolved.copy();
       isolate(config, isolation, sharing, copies);
     }
+    Optional<EgressGuard> guard = commands.flatMap(CommandContainers::guard);
+    if (guard.isPresent()) {
+      guard.get().start(config, hosts, helpers);
+    }
     if (sharing.usesResources()) {
       shares.ifPresent(each -> each.allowOnlyOne(RealStack.Copies.SHARED));
     }
@@ -322,10 +326,7 @@ public final class ComposeServices {
     if (commands.isPresent()) {
       commands.get().prepare(compose, config, engine);
     }
-    Optional<EgressGuard> guard = commands.flatMap(CommandContainers::guard);
-    if (guard.isPresent()) {
-      guard.get().start(config, hosts, helpers);
-    }
+
     compose.up(
         engine,
         own.name(),

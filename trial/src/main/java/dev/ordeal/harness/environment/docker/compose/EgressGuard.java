@@ -45,7 +45,7 @@ final class EgressGuard implements AutoCloseable {
   private final Map<String, String> services = new HashMap<>();
   private long servicesNanos = System.nanoTime() - ADDRESSES_NANOS;
   private volatile List<ExtraHost> extraHosts = List.of();
-  private volatile SharedHosts shared = SharedHosts.NONE;
+
   private volatile boolean isGuarding;
   private volatile boolean seesBridges;
 
@@ -66,7 +66,7 @@ final class EgressGuard implements AutoCloseable {
     if (obstacle.isPresent()) {
       giveUp(obstacle.get());
     } else if (egress.policy().state() != EgressPolicy.State.UNSEEN && !networks.isEmpty()) {
-      shared = hosts;
+      egress.policy().share(hosts);
       extraHosts = ExtraHost.of(config);
       int number = 0;
       for (ObjectNode network : networks.values()) {
@@ -139,6 +139,7 @@ final class EgressGuard implements AutoCloseable {
       egress.sends(to);
       return Decision.WATCH;
     }
+    SharedHosts shared = egress.policy().shared();
     long sharedNames = to.hosts().stream().filter(host -> shared.covers(host, to.port())).count();
     if (sharedNames == to.hosts().size() || shared.covers(words[2], to.port())) {
       egress.policy().countShared(to);

@@ -81,12 +81,14 @@ my $number;
 
 # Other copies and other programs have queues in this network too.
 sub open_queue {
+    my ($command, $copy, $mask, $flags, $bind, $copy_packet) = (1, 2, 4, 5, 1, 2);
     my $unsegmented = pack('N', 4);
     setsockopt($queue, SOL_SOCKET, $SO_RCVBUFFORCE, pack('i', 8 << 20));
     for (1 .. 20) {
         $number = 40_000 + int rand 20_000;
         return if ask_kernel($queue, message($CONFIG, $ACKNOWLEDGE, 0, $number,
-            1 => pack('C C n', 1, 0, 0), 2 => pack('N C', $PEEKED_BYTES, 2), 4 => $unsegmented, 5 => $unsegmented));
+            $command => pack('C C n', $bind, 0, 0), $copy => pack('N C', $PEEKED_BYTES, $copy_packet),
+            $mask => $unsegmented, $flags => $unsegmented));
     }
     die "the kernel gives no packet queue: $!\n";
 }
@@ -98,21 +100,27 @@ sub compare { return expression('cmp', 1 => $REGISTER, 2 => pack('N', $_[0] eq '
 sub load { my ($from, $key) = @_; return expression($from, 1 => $REGISTER, 2 => pack('N', $key)) }
 sub has { my ($from, $key, $value) = @_; return load($from, $key), compare('==', $value) }
 
+sub load_output_device { return expression('fib', 1 => $REGISTER, 2 => pack('N', 2), 3 => pack('N', 2)) }
+
 sub has_tcp_flag {
     return expression('payload', 1 => $REGISTER, 2 => pack('N', 2), 3 => pack('N', 13), 4 => pack('N', 1)),
         expression('bitwise', 1 => $REGISTER, 2 => $REGISTER, 3 => pack('N', 1), 4 => [1 => chr $_[0]], 5 => [1 => "\0"]),
         compare('!=', "\0");
 }
 
+# In the language of nft, each after "iifname PREFIX*":
+#   meta mark REFUSED meta l4proto tcp reject with tcp reset
+#   meta mark REFUSED reject with icmp port-unreachable
+#   tcp flags & (syn | psh) != 0 ct direction original fib daddr oifname != PREFIX* queue
+#   meta l4proto udp ct direction original fib daddr oifname != PREFIX* queue
 sub add_rules {
     my ($family, $port_unreachable) = @_;
     my ($table, $chain) = ("ordeal-$prefix\0", "egress\0");
     my @is_tcp     = has('meta', $META_PROTOCOL, chr $TCP);
     my @is_udp     = has('meta', $META_PROTOCOL, chr $UDP);
     my @is_refused = has('meta', $META_MARK, pack('L', $REFUSED));
-    my $name_of_way_to_destination = [1 => $REGISTER, 2 => pack('N', 2), 3 => pack('N', 2)];
-    my @leaves = (has('ct', $CT_DIRECTION, "\0"), expression('fib', @$name_of_way_to_destination), compare('!=', $prefix));
-    my @to_queue = expression('target', 1 => "NFQUEUE\0", 2 => pack('N', 0), 3 => pack('S x6', $number));
+    my @leaves     = (has('ct', $CT_DIRECTION, "\0"), load_output_device(), compare('!=', $prefix));
+    my @to_queue   = expression('target', 1 => "NFQUEUE\0", 2 => pack('N', 0), 3 => pack('S x6', $number));
     my @all = (
         [@is_refused, @is_tcp, expression('reject', 1 => pack('N', 1))],
         [@is_refused, expression('reject', 1 => pack('N', 0), 2 => chr $port_unreachable)],
@@ -214,9 +222,11 @@ sub is_refused {
     my ($from_port, $port, $sequence, $offset, $flags) = unpack 'n n N x4 C C', $rest . "\0" x 14;
     my $is_for_many = family($to) == AF_INET ? ord($to) >= 224 : ord($to) == 255;
     return 0 if $port == $DNS_PORT || $is_for_many;
-    my $key  = pack('C n n a* a*', $protocol, $from_port, $port, $from, $to);
-    my $it   = $decisions{$key};
+    my $key    = pack('C n n a* a*', $protocol, $from_port, $port, $from, $to);
+    my $it     = $decisions{$key};
     my $is_syn = $protocol == $TCP && $flags & $SYN;
+    # The kernel takes a late answer to a client that is gone for a new connection.
+    return 0 if !$it && $protocol == $TCP && !$is_syn;
     my $kind;
     if (!$it || ($is_syn && $it->{sequence} != $sequence)) {
         $kind = 'new';

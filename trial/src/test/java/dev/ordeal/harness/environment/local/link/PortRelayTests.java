@@ -142,4 +142,12 @@ class PortRelayTests {
       }
     }
   }
+
+  @Test
+  void it_knows_whether_this_user_may_hold_a_low_port() throws IOException {
+    try (PortRelay other = new PortRelay()) {
+      assertThat(other.hold(List.of(1019, 1020, 1021), /* isUdp= */ false).isPresent())
+          .isEqualTo(PortRelay.mayHold(1021));
+    }
+  }
 }

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.harness.recovery.calls;
 
 import dev.ordeal.harness.environment.egress.EgressPolicy;
 
