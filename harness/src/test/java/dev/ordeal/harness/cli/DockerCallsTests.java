@@ -109,7 +109,21 @@ class DockerCallsTests {
 
   @Test
   void a_request_that_must_not_be_repeated_is_not_blamed_on_the_fault() throws IOException {
-    assertEnds(search("limits", "--seeds=1"), 0, "cannot be repeated, even without a fault");
+    // The traffic leaves a DELETE out, so only the broken call meets the limit.
+    stack.useScript(
+        Files.writeString(
+            folder.resolve("test.sh"),
+            Files.readString(PLANTED.resolve("call-test.sh"))
+                .replace("ask PUT body-value\nask GET", "ask DELETE")
+                .replace("= 200", "= 404")));
+
+    assertEnds(search("limits", "--seeds=1"), 2, "cannot be repeated, even without a fault");
+  }
+
+  @Test
+  void requests_that_were_too_much_as_traffic_are_not_repeated_for_a_call_either()
+      throws IOException {
+    assertEnds(search("limits", "--seeds=1"), 0, "the tests were unreliable", "1 broken");
   }
 
   @Test
