@@ -12,6 +12,7 @@
 #   needs     for each write, which fails without it           later    two seconds after each write
 #   reads     for each read, which fails without it            fatal    as later, and exits if that fails
 #   installs  at each start, which fails without it            again    the same, except at its first start
+#   reports   as needs, and also for each error
 use IO::Socket::INET;
 my ($variant, $mails) = @ARGV;
 my ($connections, $is_locked, $has_missed, %later, %writes, %old) = (5);
@@ -48,7 +49,7 @@ sub mail_later {
 
 sub answer {
   my ($method, $key, $value) = @_;
-  return 502 if $mails eq ($method eq 'GET' ? 'reads' : 'needs') && !mail($key);
+  return 502 if $mails =~ ($method eq 'GET' ? qr/reads/ : qr/needs|reports/) && !mail($key);
   mail_later($key) if $mails =~ /later|fatal/ && $method eq 'PUT';
   $old{$key} = 1 unless $has_missed;
   $is_locked ||= ($variant eq 'limits' || $variant eq 'wary' && $method eq 'PUT' && !$old{$key}) && ++$writes{$key} > 20;
@@ -57,6 +58,7 @@ sub answer {
   my @answer = store($method, $key, $value);
   $has_missed ||= @answer && $answer[0] == 404;
   return @answer if @answer;
+  mail('errors') if $mails eq 'reports';
   die "fatal: the store is gone\n" if $variant eq 'crashes';
   $connections-- if $variant eq 'leaks';
   $later{$key} = [time + 3, $value] if $variant eq 'retries' && $method eq 'PUT';

@@ -97,6 +97,23 @@ class DockerEgressTests {
     assertThat(outside.mails()).isNotEmpty().doesNotHaveDuplicates();
   }
 
+  @Test
+  @Tag("nightly")
+  void reads_that_lead_outside_only_during_a_fault_are_stopped() throws IOException {
+    Result result =
+        search(
+            "correct, reports",
+            "--nemesis=kill",
+            "--services=store",
+            "--threads=1",
+            "--time-limit=1s");
+
+    assertThat(result.out())
+        .contains(
+            "(only reads)", "their repeated reads may have caused the connections from " + MAIL);
+    assertThat(outside.mails()).filteredOn("errors"::equals).hasSizeBetween(1, 60);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"no", "unless-stopped"})
   @Tag("nightly")

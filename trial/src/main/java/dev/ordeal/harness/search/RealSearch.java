@@ -75,6 +75,7 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<Settled> settled = new ArrayList<>();
   private final RealStack.Copies copies;
+  private final EgressNotes egress;
   private OptionalInt room;
   private WorkloadPlan workload;
 
@@ -87,7 +88,6 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   private RecoveryTally tally;
   private TablePlanner planner;
   private RealPlace place;
-  private final EgressNotes egress;
 
   /** The cells that the planner has got. */
   private List<Cell> planned = List.of();
@@ -281,11 +281,17 @@ final class RealSearch implements TablePlanner.Listener, TableRun.Host {
   }
 
   private void count(TableRun.Unfit unfit) {
+    RecoveryResult result =
+        copies.hindrances().stream()
+            .filter(any -> unfit.result().outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS)
+            .reduce((first, next) -> first + " " + next)
+            .map(unfit.result()::withSentence)
+            .orElse(unfit.result());
     unfit
         .cell()
         .ifPresentOrElse(
-            cell -> count(new Settled(cell, unfit.result(), false)),
-            () -> tally.addFailedStart(unfit.result().words()));
+            cell -> count(new Settled(cell, result, false)),
+            () -> tally.addFailedStart(result.words()));
   }
 
   private Optional<RecoveryCell> count(Settled each) {

@@ -23,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 final class Relay implements AutoCloseable {
   static final String POD = "ordeal-relay";
   static final String IMAGE = "debian:bookworm-slim";
-
   private static final int PING_SECONDS = 20;
 
   /** The pod ends ten minutes after the last ping, which shows others that its harness is gone. */

@@ -13,6 +13,8 @@ import dev.ordeal.report.search.Diagnosis;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -24,7 +26,13 @@ final class EgressCheck {
   /** How long a worker gets to call the outside after the recorded runs of the tests. */
   private static final long WORKER_NANOS = 10_000_000_000L;
 
+  /**
+   * A run of the tests that a fault has held up can still cause this many packets after its end.
+   */
+  private static final int MOST_STRAY_USES = 20;
+
   private final RunningTrial trial;
+  private final AtomicInteger strayUses = new AtomicInteger();
   private final Containers containers;
   private final Optional<Egress> egress;
   private long usesBeforePasses;
@@ -76,7 +84,9 @@ final class EgressCheck {
     Runnable decide =
         () -> {
           way.endStart();
-          then.accept(asked.within(state, way.usesBesideWrites() == usesBeforePasses));
+          then.accept(
+              asked.within(
+                  state, way.usesBesideWrites() == usesBeforePasses && way.policy().allowsReads()));
         };
     if (state == EgressPolicy.State.OPEN) {
       trial.scheduler().schedule(trial.scheduler().now() + WORKER_NANOS, decide);
@@ -85,18 +95,39 @@ final class EgressCheck {
     }
   }
 
+  /**
+   * Calls back once if the open way is used much while no tests run. A read can lead outside only
+   * during a fault, as when each error is reported to a service.
+   */
+  void watchReads(BooleanSupplier areTestsRunning, Consumer<Destination> stop) {
+    egress
+        .filter(way -> way.policy().state() == EgressPolicy.State.OPEN)
+        .ifPresent(
+            way ->
+                way.listen(
+                    to -> {
+                      if (!areTestsRunning.getAsBoolean()
+                          && strayUses.incrementAndGet() > MOST_STRAY_USES) {
+                        way.listen(any -> {});
+                        way.policy().forbidReads();
+                        trial.scheduler().execute(() -> stop.accept(to));
+                      }
+                    }));
+  }
+
   /** Hears that items are not finished even without a fault. Their worker may need the outside. */
   void itemsFail() {
     egress.filter(way -> !way.refusals().isEmpty()).ifPresent(way -> way.policy().suspectNeed());
   }
 
   /**
-   * Adds the refused connections to a result that is no pass. If the stack stays broken whatever is
+   * Adds the refused connections to any result but a pass. If the stack stays broken whatever is
    * restarted, and has never worked without one of them, Ordeal itself may be the cause.
    */
   RecoveryResult explain(RecoveryResult result, boolean wasRepaired) {
     if (result.outcome().isPass()) {
       egress.ifPresent(Egress::passed);
+      strayUses.set(0);
     }
     List<Destination> refused = egress.map(Egress::refusals).orElse(List.of());
     if (refused.isEmpty()) {

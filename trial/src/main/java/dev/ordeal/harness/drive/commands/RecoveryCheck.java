@@ -14,6 +14,7 @@ import dev.ordeal.harness.recovery.Rule;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.SetupRule;
 import dev.ordeal.harness.recovery.StartRule;
+import dev.ordeal.harness.recovery.TrafficNote;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.target.ServicesTarget;
@@ -123,7 +124,7 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
             egress.started(
                 settings.get(CommandWorkload.TRAFFIC),
                 allowed -> {
-                  runs.resender().setMode(allowed);
+                  allow(allowed);
                   beginTraffic(() -> started(() -> driver.beginFaults(walk)));
                 },
                 this::endUnfit);
@@ -151,6 +152,23 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
             then.accept(result);
           }
         });
+  }
+
+  private void allow(TrafficMode allowed) {
+    runs.resender().setMode(allowed);
+    if (allowed.repeatsRequests()) {
+      egress.watchReads(
+          runs.tests()::isRunning,
+          to -> {
+            traffic.stop();
+            runs.resender().setMode(TrafficMode.TESTS);
+            listener
+                .coordinator()
+                .sends(
+                    TrafficNote.ofTests(
+                        "their repeated reads may have caused the connections from " + to.words()));
+          });
+    }
   }
 
   private void beginTraffic(Runnable then) {

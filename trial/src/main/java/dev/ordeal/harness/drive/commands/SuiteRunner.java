@@ -26,6 +26,7 @@ final class SuiteRunner {
   private final Coordinator turns;
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private int runs;
+  private volatile boolean isRunning;
 
   /** Creates a runner; {@code ids} gives each command its {@code $ID}, if it needs one. */
   SuiteRunner(
@@ -69,10 +70,12 @@ final class SuiteRunner {
   private void runNow(long dueNanos, Duration limit, Consumer<Observation> then) {
     long began = scheduler.now();
     runs++;
+    isRunning = true;
     runFrom(
         0,
         limit,
         (output, error) -> {
+          isRunning = false;
           turns.endTurn();
           next();
           then.accept(
@@ -127,6 +130,11 @@ final class SuiteRunner {
 
   boolean runsOn(String node) {
     return parts.stream().anyMatch(part -> part.runsOn(node));
+  }
+
+  /** Returns whether a run is under way, and does not wait for its turn. Any thread may ask. */
+  boolean isRunning() {
+    return isRunning;
   }
 
   boolean isIdle() {

@@ -36,10 +36,8 @@ final class TrafficSource {
           TrafficNote.ofTests("none of their requests can be repeated").words());
 
   private final RunningTrial trial;
-
   private final TestRuns runs;
   private final Coordinator coordinator;
-
   private Optional<TrafficRecorder> recorder = Optional.empty();
   private Optional<Traffic> traffic = Optional.empty();
   private long recordedNanos;
@@ -50,7 +48,6 @@ final class TrafficSource {
 
   TrafficSource(RunningTrial trial, TrafficMode mode, TestRuns runs, Coordinator coordinator) {
     this.trial = trial;
-
     this.runs = runs;
     this.coordinator = coordinator;
     if (mode.repeatsRequests()) {

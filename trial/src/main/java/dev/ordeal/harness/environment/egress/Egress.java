@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -26,9 +26,11 @@ public final class Egress {
   private final Map<Destination, Long> firstRefusedNanos = new LinkedHashMap<>();
   private final Set<Destination> refusedSincePass = new LinkedHashSet<>();
   private volatile Supplier<Request> underWay = () -> Request.NONE;
-  private Optional<Destination> unasked = Optional.empty();
+  private final Set<Destination> unasked = new LinkedHashSet<>();
+  private volatile Consumer<Destination> listener = to -> {};
   private long usesBesideWrites;
   private boolean hasOpened;
+  private boolean hasEndedStart;
 
   /**
    * Begins to follow a copy.
@@ -67,8 +69,10 @@ public final class Egress {
   public synchronized void sends(Destination to) {
     Request request = underWay.get();
     usesBesideWrites += request == Request.WRITE ? 0 : 1;
-    if (request == Request.NONE) {
-      unasked = unasked.or(() -> Optional.of(to));
+    if (request == Request.NONE && !hasEndedStart) {
+      unasked.add(to);
+    } else if (!unasked.contains(to)) {
+      listener.accept(to);
     }
   }
 
@@ -101,7 +105,16 @@ public final class Egress {
 
   /** Tells the policy whether the stack has called the outside by itself so far. */
   public synchronized void endStart() {
-    unasked.ifPresent(policy::calledUnasked);
+    hasEndedStart = true;
+    unasked.stream().findFirst().ifPresent(policy::calledUnasked);
+  }
+
+  /**
+   * Sets who hears, in any thread, of each further connection and packet of data. The destinations
+   * of the start are left out, since each restart goes there again.
+   */
+  public void listen(Consumer<Destination> uses) {
+    listener = uses;
   }
 
   /** Hears that the stack works, although it has been refused. */
@@ -112,7 +125,7 @@ public final class Egress {
     refusedSincePass.clear();
   }
 
-  /** Returns what was refused since the stack last worked. */
+  /** Returns the destinations that were refused since the stack last worked. */
   public synchronized List<Destination> refusals() {
     return List.copyOf(refusedSincePass);
   }

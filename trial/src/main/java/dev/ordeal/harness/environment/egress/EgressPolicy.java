@@ -47,6 +47,7 @@ public final class EgressPolicy {
   private boolean owesSecondTry;
   private boolean hasAnyStarted;
   private boolean isNeedSuspected;
+  private boolean doReadsLeadOutside;
   private final Map<Destination, Long> left = new LinkedHashMap<>();
   private final Map<Destination, Long> refused = new LinkedHashMap<>();
   private final Set<Destination> wanted = new LinkedHashSet<>();
@@ -158,6 +159,15 @@ public final class EgressPolicy {
    */
   public synchronized Optional<Destination> unaskedCall() {
     return unasked.filter(any -> state == State.OPEN);
+  }
+
+  /** Hears that repeated reads seem to have led outside, so that no later copy repeats any. */
+  public synchronized void forbidReads() {
+    doReadsLeadOutside = true;
+  }
+
+  public synchronized boolean allowsReads() {
+    return !doReadsLeadOutside;
   }
 
   /** Returns the destinations that the stack has tried, other than shared ones. */

@@ -58,12 +58,10 @@ public final class Resender {
     return !services.isEmpty();
   }
 
-  /** Sends a request that it {@link #allows}, unless its service cannot be reached. */
+  /** Sends a request, unless that is not allowed or its service cannot be reached. */
   public Optional<RequestSender.Sent> send(Exchange request, CallTaps.Observer observer) {
-    if (!allows(request)) {
-      throw new IllegalArgumentException(request.request().words() + " must not be sent again");
-    }
     return Optional.ofNullable(senders.get(request.service()))
+        .filter(any -> allows(request))
         .flatMap(each -> each.send(request.service(), request.port(), request.bytes(), observer));
   }
 }

@@ -22,8 +22,8 @@ public enum TrafficMode {
   }
 
   /**
-   * Returns what is left of it, so that no repeated request leads outside of the stack. A write may
-   * do so at any later time, through a worker.
+   * Returns the mode in which no repeated request leads outside of the stack. A write may do so at
+   * any later time, through a worker.
    *
    * @param doReadsStayInside whether only writes of the tests have been seen to lead outside
    */

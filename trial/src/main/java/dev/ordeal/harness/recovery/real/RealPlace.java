@@ -42,7 +42,6 @@ public record RealPlace(
     implements Place {
   /** Says why a stack can have only one copy at a time, whatever the machine. */
   public static Optional<String> obstacle(RealStack stack) {
-
     return stack
         .suite()
         .flatMap(TestSuite::items)

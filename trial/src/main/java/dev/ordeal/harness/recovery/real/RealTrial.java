@@ -84,7 +84,6 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
   private Optional<Path> directory = Optional.empty();
 
   private boolean tookEffect;
-  private boolean hasStarted;
 
   private RealTrial(Scenario scenario, Guide guide, RealStack.Copies copies) {
     this.copies = copies;
@@ -181,11 +180,6 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
           last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS
               && last.details().jobs().isEmpty());
     }
-    if (last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS && !hasStarted) {
-      for (String each : copies.hindrances()) {
-        last = last.withSentence(each);
-      }
-    }
     return new Ended(last, tookEffect, run);
   }
 
@@ -265,7 +259,6 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
 
   @Override
   public void started(Baseline baseline) {
-    hasStarted = true;
     guide.started(baseline);
   }
 

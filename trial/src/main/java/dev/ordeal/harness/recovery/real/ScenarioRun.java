@@ -49,6 +49,9 @@ public final class ScenarioRun implements RealTrial.Guide {
       ScenarioRun run = new ScenarioRun(scenario, copies, output, activities);
       RealTrial.Ended ended =
           scenario.interruptsStart() ? run.interruptStart() : run.untilDecided(scenario);
+      if (ended.result().outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS) {
+        copies.hindrances().forEach(run::note);
+      }
       if (!copies.egress().wanted().isEmpty() || run.notes.left() > 0) {
         run.notes.tally().ifPresent(run::note);
       }

@@ -53,6 +53,7 @@ public final class Traffic {
 
   private volatile List<EarlierRead> reads;
   private Optional<RequestStream> stream = Optional.empty();
+  private boolean isStopped;
 
   /** Prepares it without sending anything. */
   public Traffic(
@@ -84,7 +85,9 @@ public final class Traffic {
           return check.measure(candidates);
         },
         load -> {
-          stream = load.map(each -> new RequestStream(each, this::send, threads, clock));
+          stream =
+              load.filter(any -> !isStopped)
+                  .map(each -> new RequestStream(each, this::send, threads, clock));
           then.accept(stream.isPresent());
         });
   }
@@ -239,6 +242,7 @@ public final class Traffic {
 
   /** Ends the steady traffic. The reads can still be sent. */
   public void stop() {
+    isStopped = true;
     stream.ifPresent(RequestStream::stop);
   }
 }

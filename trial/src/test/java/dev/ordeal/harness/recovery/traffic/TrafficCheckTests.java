@@ -3,7 +3,6 @@ package dev.ordeal.harness.recovery.traffic;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.RequestSender;
@@ -135,7 +134,7 @@ class TrafficCheckTests {
     shop.items.clear();
     sender.setMode(mode);
 
-    assertThatThrownBy(() -> check.send(write)).isInstanceOf(IllegalArgumentException.class);
+    assertThat(check.send(write).answer()).isEmpty();
     assertThat(shop.items).isEmpty();
   }
 

@@ -326,7 +326,6 @@ public final class ComposeServices {
     if (commands.isPresent()) {
       commands.get().prepare(compose, config, engine);
     }
-
     compose.up(
         engine,
         own.name(),
