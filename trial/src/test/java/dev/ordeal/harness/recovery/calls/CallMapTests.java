@@ -65,7 +65,7 @@ class CallMapTests {
             run(tests -> tests.exchange("GET /a", 200, "", "select * from pears")));
 
     assertThat(map.entries()).isEmpty();
-    assertThat(map.remarks()).singleElement().asString().contains("different calls in each run");
+    assertThat(map.obstacle()).contains("the tests cause different calls in each run");
   }
 
   @Test
