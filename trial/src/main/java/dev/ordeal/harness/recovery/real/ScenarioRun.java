@@ -103,7 +103,7 @@ public final class ScenarioRun implements RealTrial.Guide {
     EgressPolicy.State state = copies.egress().state();
     if (state == EgressPolicy.State.OPEN
         || (state == EgressPolicy.State.UNSEEN && asked.repeatsRequests())) {
-      note(notes.beforeFaults(asked, "about " + baseline.runsOfCell() + "  times"));
+      note(notes.beforeFaults(asked, "about " + baseline.runsOfCell() + " times"));
     }
   }
 
