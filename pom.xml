@@ -92,6 +92,7 @@
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <slf4j.version>2.0.20</slf4j.version>
     <rabbitmq.version>5.26.0</rabbitmq.version>
+    <brotli.version>0.1.2</brotli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <jna.version>5.19.1</jna.version>
@@ -256,6 +257,11 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.brotli</groupId>
+        <artifactId>dec</artifactId>
+        <version>${brotli.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

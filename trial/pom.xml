@@ -50,6 +50,12 @@
       <artifactId>snakeyaml-engine</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Reads the answers of a stack that are compressed with Brotli. -->
+    <dependency>
+      <groupId>org.brotli</groupId>
+      <artifactId>dec</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Calls ptrace, to simulate programs in any language. -->
     <dependency>
       <groupId>net.java.dev.jna</groupId>

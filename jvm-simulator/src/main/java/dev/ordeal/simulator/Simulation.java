@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -160,6 +161,11 @@ public final class Simulation implements AutoCloseable {
     } finally {
       hosts.forEach(Host::saveLog);
     }
+  }
+
+  /** Runs on from within a task, until a condition holds or {@link #run} would return. */
+  public void runUntil(BooleanSupplier isDone) {
+    loop.run(Long.MAX_VALUE, isDone);
   }
 
   /** Makes {@link #run} return. */

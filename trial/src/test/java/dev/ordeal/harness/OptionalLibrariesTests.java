@@ -21,6 +21,7 @@ class OptionalLibrariesTests {
     "org.testcontainers.shaded.., junit.SimulatedDocker.Transport",
     "com.github.dockerjava.., environment.docker.*|junit.SimulatedDocker.*|junit.ContainerOrigin",
     "com.sun.jna.., environment.traced.*",
+    "org.brotli.., recovery.calls.Answer.Brotli",
     "org.snakeyaml.., file.*"
   })
   void a_library_is_used_in_its_place_only(String library, String users) {

@@ -375,11 +375,7 @@ final class ExploreCommand implements Callable<Integer> {
     output.caveats(progress);
     output.end(summary);
     out.flush();
-    return switch (search.outcome()) {
-      case FAILED -> ExitCode.INVALID;
-      case PASSED -> ExitCode.VALID;
-      case ERROR, UNFINISHED, UNKNOWN -> ExitCode.UNKNOWN;
-    };
+    return summary.exitCode();
   }
 
   private int matrix(PrintWriter out, ExploreLine line, List<String> bugs)

@@ -33,7 +33,7 @@ final class FailureTable {
     if (!search.calls().isEmpty()) {
       CallTable calls = new CallTable(search.calls());
       lines.add("\ncalls  " + calls.summary());
-      lines.addAll(calls.remarks());
+      lines.addAll(calls.remarks(search.recovery()));
     }
     if (!search.failedStart().isEmpty()) {
       lines.add(search.failedStart());

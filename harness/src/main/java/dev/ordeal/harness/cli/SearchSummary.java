@@ -52,6 +52,14 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
         .orElse(text);
   }
 
+  int exitCode() {
+    return switch (search().outcome()) {
+      case FAILED -> ExitCode.INVALID;
+      case PASSED -> ExitCode.VALID;
+      case ERROR, UNFINISHED, UNKNOWN -> ExitCode.UNKNOWN;
+    };
+  }
+
   private SearchRecord search() {
     return ended.page().search();
   }

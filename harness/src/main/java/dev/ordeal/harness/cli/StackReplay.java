@@ -71,7 +71,7 @@ record StackReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean 
     return RealStack.of(scenario.plan().target()).orElseThrow().place();
   }
 
-  private RealTrial.Ended run(Scenario steps) throws TrialException, IOException {
+  private ScenarioRun.Ended run(Scenario steps) throws TrialException, IOException {
     try (Heartbeat heartbeat = Heartbeat.start("still starting the stack", err::println)) {
       return ScenarioRun.run(
           steps, err::println, activity -> heartbeat.setStatus("still " + activity));
@@ -79,7 +79,7 @@ record StackReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean 
   }
 
   int replay() throws TrialException, IOException {
-    RealTrial.Ended ended = run(scenario);
+    ScenarioRun.Ended ended = run(scenario);
     TrialResult result =
         ended.run().orElseThrow(() -> new CommandFailure(ExitCode.UNKNOWN, ended.result().words()));
     TrialSummary summary = TrialSummary.of(result.plan(), result);
@@ -97,7 +97,7 @@ record StackReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean 
                     scenario.steps().stream().filter(step -> !step.equals(last)), Stream.of(last))
                 .toList());
     for (int count = 1; ; count++) {
-      RealTrial.Ended ended = run(checked);
+      ScenarioRun.Ended ended = run(checked);
       if (ended.failure().isPresent()) {
         boolean isSame =
             scenario
@@ -128,7 +128,7 @@ record StackReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean 
     }
   }
 
-  private void print(Recheck.Answer answer, int runs, String words, RealTrial.Ended last) {
+  private void print(Recheck.Answer answer, int runs, String words, ScenarioRun.Ended last) {
     Optional<String> report = last.run().map(result -> result.run().report().toString());
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("answer", answer.word());

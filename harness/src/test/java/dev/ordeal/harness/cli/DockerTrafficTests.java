@@ -154,6 +154,8 @@ class DockerTrafficTests {
         .contains(
             "the tests themselves run during each fault, since they send no request in plain HTTP");
     assertThat(stack.cell("store", "kill").state()).isEqualTo(RecoveryCell.State.RECOVERED);
-    assertThat(stack.cell("store", "kill").impacts()).isEmpty();
+    assertThat(stack.cell("store", "kill").impacts())
+        .extracting(UserImpact::source)
+        .containsExactly(UserImpact.Source.TEST_RUNS);
   }
 }

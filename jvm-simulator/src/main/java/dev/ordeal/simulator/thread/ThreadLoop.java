@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -580,8 +581,13 @@ public final class ThreadLoop {
    * @return whether the time was reached
    */
   public boolean run(long untilNanos) {
+    return run(untilNanos, () -> false);
+  }
+
+  /** Does the same, and also returns once a condition holds. A task of the loop may call it. */
+  public boolean run(long untilNanos, BooleanSupplier isDone) {
     runner = Thread.currentThread();
-    while (!stopped) {
+    while (!stopped && !isDone.getAsBoolean()) {
       Runnable task = arrived.poll();
       if (task != null) {
         task.run();

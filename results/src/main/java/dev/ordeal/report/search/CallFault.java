@@ -8,14 +8,29 @@ import java.util.Locale;
  * <p>This type is internal.
  */
 public enum CallFault {
-  DROP_CALL("never arrives"),
-  DROP_REPLY("reply is lost"),
-  HOLD_REPLY("reply is held");
+  DROP_CALL("never arrives", Moment.AT_CALL, "the connection from %s to %s was reset at %s"),
+  DROP_REPLY(
+      "reply is lost",
+      Moment.AT_REPLY,
+      "the connection from %s to %s was reset before the reply to %s arrived"),
+  HOLD_REPLY("reply is held", Moment.FROM_REPLY_ON, "%s got no reply from %s for %s");
+
+  /** When the fault acts on its call. */
+  public enum Moment {
+    AT_CALL,
+    AT_REPLY,
+    /** It lasts until the caller gives up, or Ordeal ends it. */
+    FROM_REPLY_ON
+  }
 
   private final String heading;
+  private final Moment moment;
+  private final String sentence;
 
-  CallFault(String heading) {
+  CallFault(String heading, Moment moment, String sentence) {
     this.heading = heading;
+    this.moment = moment;
+    this.sentence = sentence;
   }
 
   /** Returns the heading of its column. */
@@ -23,7 +38,20 @@ public enum CallFault {
     return heading;
   }
 
-  /** Returns its word in a scenario. */
+  public Moment moment() {
+    return moment;
+  }
+
+  public boolean isLasting() {
+    return moment == Moment.FROM_REPLY_ON;
+  }
+
+  /** Says what it has done to a call. */
+  public String describe(String caller, String dependency, String call) {
+    return sentence.formatted(caller, dependency, call);
+  }
+
+  /** Returns its word in a scenario, and for {@code calls.pl}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -89,8 +89,14 @@ public record CallTable(List<CallRow> rows) {
 
   /** Lists the findings that are suspected, unclear or not confirmed. */
   public List<String> remarks() {
+    return remarks(List.of());
+  }
+
+  /** Lists those of them that these cells do not have too. */
+  public List<String> remarks(List<RecoveryCell> cells) {
     return Stream.of(State.SUSPECTED, State.UNCLEAR, State.NOT_CONFIRMED)
         .flatMap(this::attempts)
+        .filter(each -> cells.stream().noneMatch(cell -> cell.words().equals(each.finding())))
         .map(each -> each.text() + ": " + each.finding())
         .distinct()
         .toList();

@@ -20,7 +20,7 @@ import java.util.function.BinaryOperator;
  * @param detail a few words for the table, such as {@code 3 dropped}
  * @param diagnoses at most one
  * @param caveats how the result may differ on Docker
- * @param impacts what repeated requests got during the fault; at most one
+ * @param impacts what repeated requests or the tests got during a fault on a real copy; at most one
  */
 public record RecoveryCell(
     String service,

@@ -124,7 +124,7 @@ public record RecoveryTable(List<RecoveryCell> cells) {
     List<String> lines = new ArrayList<>();
     if (cells.stream().anyMatch(each -> !each.impacts().isEmpty())) {
       lines.add(
-          "Each time is how long requests failed or hung. An outage or pause lasts 60 s plus one test run.");
+          "Each time is how long requests or the tests failed or hung, from the beginning of the fault. An outage or pause lasts 60 s plus one test run.");
     }
     cells.stream()
         .filter(

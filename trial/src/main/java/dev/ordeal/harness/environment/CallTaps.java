@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.report.search.CallFault;
 import java.util.Optional;
 
 /**
@@ -9,17 +10,17 @@ import java.util.Optional;
  * <p>This type is internal.
  */
 public interface CallTaps {
-  /** What becomes of a call. */
-  enum Action {
-    PASS,
+  /** What becomes of a call, by its word for {@code calls.pl}. */
+  record Action(String word) {
+    public static final Action PASS = new Action("pass");
+
     /** It passes, and its observer gets the beginning of its bytes and of its reply. */
-    RECORD,
-    /** It never arrives, and both ends see a reset. */
-    RESET,
-    /** It arrives, and both ends see a reset in place of its reply. */
-    DROP_REPLY,
-    /** Its reply is held until the call is {@link Handle#end ended}. */
-    HOLD_REPLY
+    public static final Action RECORD = new Action("record");
+
+    /** Breaks it. A lasting fault goes on until the call is {@link Handle#end ended}. */
+    public static Action of(CallFault fault) {
+      return new Action(fault.word());
+    }
   }
 
   /** A call that is under way. */

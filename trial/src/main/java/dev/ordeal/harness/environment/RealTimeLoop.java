@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment;
 import java.util.ArrayDeque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /**
  * An event loop in real time: the thread that calls {@link #run} runs every task.
@@ -18,6 +19,9 @@ public final class RealTimeLoop implements TrialLoop {
 
   /** Used only in the loop's thread. */
   private final TimerQueue timers = new TimerQueue();
+
+  private ArrayDeque<Runnable> round = new ArrayDeque<>();
+  private boolean isTurnOfTimer;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition wakeUp = lock.newCondition();
@@ -58,18 +62,27 @@ public final class RealTimeLoop implements TrialLoop {
 
   @Override
   public void run() throws InterruptedException {
-    ArrayDeque<Runnable> round = new ArrayDeque<>();
-    while (!stopped) {
-      round = awaitAndTake(round);
-      while (!stopped && !round.isEmpty()) {
+    runUntil(() -> false);
+  }
+
+  @Override
+  public boolean runUntil(BooleanSupplier isDone) throws InterruptedException {
+    while (!stopped && !isDone.getAsBoolean()) {
+      if (!round.isEmpty()) {
         round.remove().run();
-      }
-      TimerQueue.Task first = timers.first();
-      if (!stopped && first != null && first.at() <= now()) {
-        timers.removeFirst();
-        first.body().run();
+      } else if (isTurnOfTimer) {
+        isTurnOfTimer = false;
+        TimerQueue.Task first = timers.first();
+        if (first != null && first.at() <= now()) {
+          timers.removeFirst();
+          first.body().run();
+        }
+      } else {
+        round = awaitAndTake(round);
+        isTurnOfTimer = true;
       }
     }
+    return !stopped;
   }
 
   /**

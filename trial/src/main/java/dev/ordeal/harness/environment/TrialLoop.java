@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment;
 
 import dev.ordeal.nemesis.Scheduler;
+import java.util.function.BooleanSupplier;
 
 /** An event loop for a trial: the thread that calls {@link #run} runs all tasks. */
 public interface TrialLoop extends Scheduler {
@@ -12,6 +13,16 @@ public interface TrialLoop extends Scheduler {
    * @throws InterruptedException if the thread is interrupted while it waits
    */
   void run() throws InterruptedException;
+
+  /**
+   * Runs further tasks from within a task, until a condition holds after one of them. That lets the
+   * calling task wait without a thread of its own.
+   *
+   * @return false if the loop was stopped first
+   */
+  default boolean runUntil(BooleanSupplier isDone) throws InterruptedException {
+    throw new UnsupportedOperationException("a task of this loop cannot wait");
+  }
 
   /** Makes {@link #run} return after the current task; may be called from any thread. */
   void stop();

@@ -13,8 +13,7 @@ import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.table.Job;
-import dev.ordeal.harness.recovery.table.Report;
-import dev.ordeal.harness.recovery.table.TablePlanner;
+import dev.ordeal.harness.recovery.table.SimulatedRounds;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
@@ -30,14 +29,15 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Searches a stack that ordinary tests judge: it simulates the trials of a {@link TablePlanner}.
+ * Searches a stack that ordinary tests judge: it simulates the trials of its {@link
+ * SimulatedRounds}.
  */
 public final class RecoveryStrategy implements Strategy {
   private final ExplorationSpace space;
   private final Corpus corpus;
   private final long seed;
   private final RecoveryTrials trials;
-  private final TablePlanner planner;
+  private final SimulatedRounds rounds;
 
   /** Held while a control runs, so that other threads wait for its result. */
   private final Object controlling = new Object();
@@ -47,12 +47,9 @@ public final class RecoveryStrategy implements Strategy {
     this.corpus = corpus;
     this.seed = seed;
     this.trials = trials(space).orElseThrow();
-    planner =
-        new TablePlanner(
-            trials,
-            trials.cells(),
-            space.workload().settings().get(CommandWorkload.RECOVERY_LIMIT),
-            new TablePlanner.Listener() {});
+    rounds =
+        new SimulatedRounds(
+            trials, space.workload().settings().get(CommandWorkload.RECOVERY_LIMIT));
   }
 
   /** Returns the table of a stack with ordinary tests, or with several kinds of services. */
@@ -161,8 +158,7 @@ public final class RecoveryStrategy implements Strategy {
   public synchronized SeedPath next() {
     return corpus
         .nextEarlier()
-        .orElseGet(
-            () -> new SeedPath(seed, List.of(planner.nextTrial().number()), SeedPath.Kind.CELL));
+        .orElseGet(() -> new SeedPath(seed, List.of(rounds.next()), SeedPath.Kind.CELL));
   }
 
   @Override
@@ -188,14 +184,13 @@ public final class RecoveryStrategy implements Strategy {
               simulator.reporting(shortcuts -> {}));
       Optional<RecoveryResult> passed =
           RecoveryResult.in(control.history()).filter(each -> each.outcome().isPass());
-      passed.ifPresent(each -> jobs.forEach(job -> learn(Report.of(job, each))));
+      passed.ifPresent(each -> jobs.forEach(job -> learn(job, each)));
       return passed.isPresent() ? run : control;
     }
   }
 
   private synchronized List<Job> controlOf(SeedPath path, RecoveryResult result) {
-    return planner.controlOf(
-        Report.of(planner.trial(path.kind() == SeedPath.Kind.CELL ? number(path) : 0), result));
+    return rounds.controlOf(path.kind() == SeedPath.Kind.CELL ? number(path) : 0, result);
   }
 
   @Override
@@ -206,18 +201,12 @@ public final class RecoveryStrategy implements Strategy {
               ? Optional.of(RecoveryResult.of(RecoveryResult.Outcome.BROKEN, ""))
               : RecoveryResult.in(run.history()).filter(each -> !each.outcome().isUnfit()))
           .ifPresent(
-              result ->
-                  learn(
-                      new Report(
-                          planner.trial(number(path)),
-                          List.of(result),
-                          FaultEffects.anyIn(run.history()),
-                          Optional.empty())));
+              result -> rounds.learn(number(path), result, FaultEffects.anyIn(run.history())));
     }
   }
 
-  private synchronized void learn(Report report) {
-    planner.learn(report);
+  private synchronized void learn(Job control, RecoveryResult result) {
+    rounds.passed(control, result);
   }
 
   @Override

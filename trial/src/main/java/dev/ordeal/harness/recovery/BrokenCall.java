@@ -1,7 +1,6 @@
 package dev.ordeal.harness.recovery;
 
 import dev.ordeal.harness.environment.ErrorLines;
-import dev.ordeal.harness.recovery.calls.MissedEffect;
 import dev.ordeal.harness.walk.Call;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.CallFault;
@@ -20,6 +19,9 @@ import java.util.Optional;
  * @param isByPosition whether it did not come by its name, so that the call in its place was broken
  * @param request says what its request got
  * @param waitedWithoutLimit whether its caller still waited for a held reply after {@link #HOLD}
+ * @param missed a confirmed write whose effect has not come
+ * @param failsWhenRepeated whether its repeated requests and runs stop the tests without a fault
+ *     too
  */
 public record BrokenCall(
     WalkStep.BreakCall step,
@@ -27,9 +29,17 @@ public record BrokenCall(
     Optional<String> position,
     boolean isByPosition,
     Optional<String> request,
-    boolean testsPassed,
-    boolean waitedWithoutLimit) {
+    boolean waitedWithoutLimit,
+    Optional<Missed> missed,
+    boolean failsWhenRepeated) {
   public static final Duration HOLD = Duration.ofMinutes(1);
+
+  /**
+   * What the tests have got when they looked for a write.
+   *
+   * @param doubt says why that does not show a loss
+   */
+  public record Missed(String read, Observation tests, Optional<String> doubt) {}
 
   /** Returns the lines with which each of its findings begins. */
   List<Line> lines() {
@@ -41,13 +51,6 @@ public record BrokenCall(
                 ? "call %s, which was %s in earlier runs"
                     .formatted(step.position().getAsInt(), call.name())
                 : call.name() + position.map(", "::concat).orElse("");
-    String fault =
-        switch (step.way()) {
-          case DROP_CALL -> "the connection from %s to %s was reset at %s";
-          case DROP_REPLY ->
-              "the connection from %s to %s was reset before the reply to %s arrived";
-          case HOLD_REPLY -> "%s got no reply from %s for %s";
-        };
     List<Line> lines = new ArrayList<>();
     request
         .or(() -> call.request().map(Call.Request::words))
@@ -55,37 +58,35 @@ public record BrokenCall(
     lines.add(
         new Line(
             "fault",
-            fault.formatted(call.caller(), call.dependency(), which)
+            step.way().describe(call.caller(), call.dependency(), which)
                 + (hits > 1 ? ", " + hits + " times" : "")));
     return lines;
   }
 
-  /** Turns a recovery into the failure of a write whose effect has never come. */
-  public RecoveryResult lost(RecoveryResult passed, MissedEffect effect, Observation tests) {
+  /** Returns what tells its lost write from other failures. */
+  String causeOfLoss() {
+    return "missed effect of a call from " + step.call().caller();
+  }
+
+  /** Describes its lost write. */
+  Diagnosis loss() {
     Call call = step.call();
+    Observation tests = missed.orElseThrow().tests();
     String title =
-        step.way() == CallFault.DROP_REPLY
+        step.way().moment() != CallFault.Moment.AT_CALL
             ? "%s leaves a confirmed write incomplete when a reply of %s is lost"
             : call.request().isPresent()
                 ? "%s confirms a write that %s never got"
                 : "%s drops confirmed work when a call to %s fails";
-    String cause = "missed effect of a call from " + call.caller();
     List<Line> lines = lines();
-    lines.add(new Line("then", effect.words() + ", even when that request was sent again"));
+    lines.add(new Line("then", missed.get().read() + ", even when that request was sent again"));
     lines.add(
         new Line(
             "tests", ErrorLines.cause(tests.output()).orElse(tests.testError().orElseThrow())));
-    Diagnosis diagnosis =
-        new Diagnosis(
-            title.formatted(call.caller(), call.dependency()),
-            cause + " " + List.of(call.dependency()),
-            lines,
-            Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE);
-    return passed.failing(
-        RecoveryResult.Outcome.LOST,
-        "Lost write: %s (%s).".formatted(diagnosis.title(), call.words()),
-        cause,
-        diagnosis,
-        tests.output());
+    return new Diagnosis(
+        title.formatted(call.caller(), call.dependency()),
+        causeOfLoss() + " " + List.of(call.dependency()),
+        lines,
+        Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE);
   }
 }

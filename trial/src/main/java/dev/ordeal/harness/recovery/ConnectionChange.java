@@ -124,7 +124,7 @@ public record ConnectionChange(
   }
 
   /** The end that has opened a connection has the higher port, which the kernel has chosen. */
-  private static boolean calls(List<Traffic> look, String client, String server) {
+  public static boolean calls(List<Traffic> look, String client, String server) {
     return sockets(look, client, addresses(look, server)).stream()
         .anyMatch(each -> each.local().port() > each.remote().port());
   }

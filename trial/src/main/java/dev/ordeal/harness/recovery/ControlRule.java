@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery;
 
+import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.model.Next;
@@ -9,7 +10,7 @@ import java.util.List;
 /** Watches a stack without any fault. Every run must pass, or the tests are not fit to judge. */
 public final class ControlRule implements Rule {
   /** Tests that fail this often in a row are not just flaky. */
-  private static final int LASTING = 5;
+  public static final int LASTING = 5;
 
   private final int runs;
   private final long nanos;
@@ -19,8 +20,16 @@ public final class ControlRule implements Rule {
 
   /** Creates a rule that watches as the step asks, and at least as long as after a fault. */
   public ControlRule(Baseline baseline, WalkStep.WatchSuite step, long fromNanos) {
-    this.runs = Math.max(step.runs(), 1 + Watch.usualRuns(baseline.runNanos()));
-    this.nanos = Math.max(step.nanos(), Watch.LENGTH);
+    this(
+        Math.max(step.runs(), 1 + Watch.usualRuns(baseline.runNanos())),
+        Math.max(step.nanos(), Watch.LENGTH),
+        fromNanos);
+  }
+
+  /** Creates a rule that spreads just these runs over a time. */
+  public ControlRule(int runs, long nanos, long fromNanos) {
+    this.runs = runs;
+    this.nanos = nanos;
     this.fromNanos = fromNanos;
   }
 
@@ -40,9 +49,7 @@ public final class ControlRule implements Rule {
                   .formatted(failed.get(0).problem()));
     }
     if (!failed.isEmpty()) {
-      return unfit(
-          "The tests are flaky, since they failed and passed again without any fault: %s."
-              .formatted(failed.get(0).problem()));
+      return new Done(flaky(failed.get(0)));
     }
     passed++;
     return passed < runs
@@ -53,29 +60,18 @@ public final class ControlRule implements Rule {
                 "The tests passed %s times without any fault.".formatted(passed)));
   }
 
-  /** Without a fault, a lost or doubled item shows only that the commands cannot judge. */
-  public static RecoveryResult withItems(RecoveryResult judged) {
-    String count =
-        "Without any fault, %s of %s items ".formatted(judged.wrongItems(), judged.items());
-    return RecoveryResult.of(
-        Outcome.UNUSABLE_TESTS,
-        switch (judged.outcome()) {
-          case LOST ->
-              count
-                  + "were missing. If the list is paged, make the list command print all pages, or use --set read instead. If items expire, keep them longer.";
-          case DOUBLED ->
-              count
-                  + "were listed more often than the first item. Make the list command print each item once, or set allow-doubles=true.";
-          default -> judged.words();
-        });
+  /** Returns whether it has decided because the tests keep failing while all services run. */
+  public boolean haveTestsKeptFailing() {
+    return failed.size() >= LASTING;
   }
 
-  /** Judges a single further run of a stack that has had no fault. */
-  public static RecoveryResult ofOneRun(Observation run) {
-    return run.isGood()
-        ? RecoveryResult.of(Outcome.RECOVERED, "The tests passed without any fault.")
-        : RecoveryResult.of(
-            Outcome.UNUSABLE_TESTS, "The tests failed without any fault: " + run.problem() + ".");
+  /** Returns the result of tests that have passed again after this run without a fault. */
+  public static RecoveryResult flaky(Observation failed) {
+    return RecoveryResult.of(
+        Outcome.UNUSABLE_TESTS,
+        "The tests are flaky, since they failed and passed again without any fault: %s."
+            .formatted(failed.problem()),
+        OtherCause.FLAKY_TESTS);
   }
 
   /** Judges a run with these services stopped. */

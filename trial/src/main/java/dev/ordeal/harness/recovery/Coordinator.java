@@ -1,29 +1,39 @@
 package dev.ordeal.harness.recovery;
 
-import java.util.List;
 import java.util.Optional;
 
 /**
- * Connects one copy of a stack with the search that runs it beside other copies. The defaults are
- * those of a trial that runs alone. It is called in the thread of the trial.
+ * Connects the check of one copy of a stack with the search that runs it. The defaults are those of
+ * a trial that runs alone. It is called in the thread of the trial.
  *
  * <p>This type is internal.
  */
 public interface Coordinator {
   Coordinator NONE = new Coordinator() {};
 
+  /** A walk whose trial has a coordinator. */
+  interface OfWalk {
+    Coordinator coordinator();
+  }
+
   /**
-   * Hears once in a check that the stack is slow to recover.
+   * Hears that the copy is launched.
    *
-   * @param evidence a sentence, and then what the logs add to it
+   * @param endEarly ends its trial where it is, if it is run in the trial's loop
    */
-  default void suspected(List<String> evidence) {}
+  default void began(RunningCopy copy, Runnable endEarly) {}
 
-  /** Hears which traffic the faults will meet, as soon as any of it is sent. */
-  default void sends(TrafficNote traffic) {}
+  default void tell(CopyEvent event) {}
 
-  /** Hears that a restart of this service alone has repaired the stack. */
-  default void foundStuck(String service) {}
+  /** Says how the step that was taken last is to wait. */
+  default Patience patience() {
+    return Patience.LIMIT;
+  }
+
+  /** Returns false if the next fault must meet neither requests nor a run of the tests. */
+  default boolean wantsTraffic() {
+    return true;
+  }
 
   /** Returns the service that another copy has found stuck after a fault of the same service. */
   default Optional<String> knownStuck() {
@@ -35,15 +45,8 @@ public interface Coordinator {
     return Optional.empty();
   }
 
-  /** Calls back in any thread, once no other copy runs a command on the host. */
+  /** Calls back once no other copy runs a command on the host. */
   default void awaitTurn(Urgency urgency, Runnable then) {
     then.run();
-  }
-
-  default void endTurn() {}
-
-  /** Returns false to end the trial where it is. */
-  default boolean isWanted() {
-    return true;
   }
 }

@@ -126,20 +126,21 @@ public record FailedRun(
                         .formatted(String.join(" or ", names))));
   }
 
-  public Diagnosis ofItems(ItemLedger.Wrong item) {
+  public Diagnosis ofItems(ItemLedger.Count items) {
+    int id = items.wrong().get(0);
     boolean isLost = result.outcome() == RecoveryResult.Outcome.LOST;
-    List<Line> lines = new ArrayList<>(List.of(new Line("items", item.all())));
+    List<Line> lines = new ArrayList<>(List.of(new Line("items", items.words())));
     lines.add(
         new Line(
             "item",
-            item.id()
-                + item.acceptedNanos()
+            id
+                + Optional.ofNullable(items.acceptedNanos().get(id))
                     .map(nanos -> " was accepted " + when(nanos))
                     .orElse(" was submitted once, and it is unknown whether it was accepted")));
     logs.forEach(
         (service, log) ->
             log.stream()
-                .filter(each -> each.text().contains(Integer.toString(item.id())))
+                .filter(each -> each.text().contains(Integer.toString(id)))
                 .limit(MOST_LINES_OF_ITEM)
                 .forEach(
                     each ->
@@ -161,25 +162,28 @@ public record FailedRun(
 
   /** Adds the new errors in a caller's log to a failure that is known from its requests. */
   public Diagnosis ofMissedEffect(long nowNanos) {
-    Diagnosis seen = result.details().diagnoses().get(0);
+    Diagnosis seen = call.orElseThrow().loss();
     String caller = call.orElseThrow().step().call().caller();
     List<Line> lines = new ArrayList<>(seen.lines());
     lines.addAll(NewErrors.lines(Map.of(caller, logs.get(caller)), faultNanos, nowNanos));
     return new Diagnosis(seen.title(), seen.group(), lines, seen.symptom());
   }
 
-  /** Describes a stack that has not started after a kill at its first start. */
-  public Diagnosis ofFirstStart(FirstStartFailure failure, Set<String> healthy, long nowNanos) {
-    String service = failure.step().service();
+  /**
+   * Describes a stack that has not started after a kill at its first start, by the last error that
+   * Ordeal saw.
+   */
+  public Diagnosis ofFirstStart(
+      WalkStep.InterruptStart step, String problem, Set<String> healthy, long nowNanos) {
+    String service = step.service();
     List<Line> lines = new ArrayList<>();
     lines.add(
         new Line(
             "fault",
             "%s was killed at its call number %s to its dependencies, and was started again"
-                .formatted(service, failure.step().call())));
-    lines.add(new Line("then", failure.problem()));
-    lines.addAll(
-        NewErrors.lines(Map.of(service, logs.get(service)), failure.killedNanos(), nowNanos));
+                .formatted(service, step.call())));
+    lines.add(new Line("then", problem));
+    lines.addAll(NewErrors.lines(Map.of(service, logs.get(service)), faultNanos, nowNanos));
     if (healthy.contains(service)) {
       lines.add(
           new Line("health", "the health check of " + service + " said healthy all the same"));

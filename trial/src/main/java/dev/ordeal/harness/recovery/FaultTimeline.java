@@ -8,10 +8,13 @@ import dev.ordeal.report.search.UserImpact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Names the faults and restarts of one check, for the plot of what users saw. */
 public final class FaultTimeline {
   private static final long MILLI = 1_000_000;
+
+  private static final long SLACK_NANOS = 5 * Watch.SECOND;
 
   private record Entry(long nanos, String words) {}
 
@@ -80,24 +83,45 @@ public final class FaultTimeline {
   }
 
   /**
-   * Returns what users saw since a fault began. Without requests, the runs of the tests stand in.
+   * Returns what users saw since a fault began. The runs of the tests stand in if there were no
+   * requests, or if the tests failed while those were answered. Such runs are too far apart to show
+   * a gap, so all the time until they passed again counts.
    *
    * @param steps those of the check. They name the fault if it had no step of its own, as in a trap
+   * @param backNanos when the tests passed again, or were given up
    */
-  public UserImpact impact(long faultNanos, List<WalkStep> steps, Optional<Outcomes> requests) {
+  public UserImpact impact(
+      long faultNanos, List<WalkStep> steps, Optional<Outcomes> requests, long backNanos) {
     List<UserImpact.Mark> marks = new ArrayList<>();
     if (entries.stream().noneMatch(each -> each.nanos <= faultNanos)) {
       marks.add(new UserImpact.Mark(0, ServiceFault.describe(target, steps)));
     }
     entries.forEach(
         each -> marks.add(new UserImpact.Mark((each.nanos - faultNanos) / MILLI, each.words)));
-    return requests
-        .orElse(new Outcomes(UserImpact.Source.TEST_RUNS, runs, 1))
-        .since(faultNanos, marks);
+    OptionalLong lastFailed =
+        runs.stream().filter(Outcomes.Sample::isError).mapToLong(Outcomes.Sample::beganNanos).max();
+    Optional<UserImpact> ofRequests = requests.map(all -> all.since(faultNanos, marks));
+    if (ofRequests
+        .filter(seen -> lastFailed.stream().allMatch(nanos -> explains(seen, faultNanos, nanos)))
+        .isPresent()) {
+      return ofRequests.get();
+    }
+    UserImpact plot = new Outcomes(UserImpact.Source.TEST_RUNS, runs, 1).since(faultNanos, marks);
+    return new UserImpact(
+        plot.source(),
+        Math.max(MILLI, backNanos - faultNanos) / MILLI,
+        plot.sliceMillis(),
+        plot.slices(),
+        marks);
   }
 
-  public void clear() {
-    entries.clear();
-    runs.clear();
+  /** Requests explain a failed run if any of them has failed or hung until about its beginning. */
+  private static boolean explains(UserImpact requests, long faultNanos, long failedRunNanos) {
+    return requests.slices().stream()
+        .filter(slice -> slice.answered() < slice.all())
+        .anyMatch(
+            slice ->
+                faultNanos + (slice.fromMillis() + requests.sliceMillis()) * MILLI + SLACK_NANOS
+                    >= failedRunNanos);
   }
 }

@@ -42,13 +42,14 @@ public final class GracefulStops {
   }
 
   /**
-   * Hears that a write or a run of the tests has just ended. One within a stopped node says
-   * nothing.
+   * Hears that a write or a run of the tests has just ended.
+   *
+   * @param isExpected says whether it may fail at the stop of a node, as if it ran within that one
    */
-  public void requestEnded(long beganNanos, Predicate<String> ranOn, Optional<String> error) {
+  public void requestEnded(long beganNanos, Predicate<String> isExpected, Optional<String> error) {
     List<Stop> met =
         stops.stream().filter(stop -> stop.nanos >= beganNanos + headStartNanos).toList();
-    if (!met.isEmpty() && met.stream().map(Stop::node).noneMatch(ranOn)) {
+    if (!met.isEmpty() && met.stream().map(Stop::node).noneMatch(isExpected)) {
       underWay++;
       error.ifPresent(errors::add);
     }
@@ -114,24 +115,5 @@ public final class GracefulStops {
         ? Optional.empty()
         : Optional.of(
             "No request was under way at the stop, so none could be dropped. The setting no-downtime needs a request that takes over a second, or over 100 ms if Ordeal can repeat it.");
-  }
-
-  /** Adds the harm to a result that has passed. */
-  public RecoveryResult judge(RecoveryResult passed, boolean isForbidden) {
-    if (harms().isEmpty()) {
-      return passed;
-    }
-    String words = String.join("; ", harms()) + ".";
-    return isForbidden
-        ? passed.withItems(RecoveryResult.Outcome.DOWNTIME, "Downtime: " + words, 0, passed.items())
-        : passed.withItems(
-            passed.outcome(), passed.words() + " " + Phrases.capitalized(words), 0, passed.items());
-  }
-
-  public void clear() {
-    stops.clear();
-    killed.clear();
-    errors.clear();
-    underWay = 0;
   }
 }

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.recovery;
 
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -19,13 +19,35 @@ public final class ItemLedger {
   private static final Pattern ID = Pattern.compile("(?<!\\d)\\d{9}(?!\\d)");
 
   /**
-   * The first item that was lost or doubled.
+   * What became of the items.
    *
-   * @param all says how many were
+   * @param waitedNanos how long the missing ones were awaited
+   * @param lookUpError says why the fate of a missing item is open
    */
-  public record Wrong(int id, Optional<Long> acceptedNanos, String all) {}
+  public record Count(
+      Map<Integer, Long> acceptedNanos,
+      int finished,
+      List<Integer> lost,
+      List<Integer> doubled,
+      long waitedNanos,
+      Optional<String> lookUpError) {
+    public List<Integer> wrong() {
+      return lost.isEmpty() ? doubled : lost;
+    }
 
-  private Optional<Wrong> wrong = Optional.empty();
+    /** Returns how many items the wrong ones are among. */
+    int all() {
+      return lost.isEmpty() && !doubled.isEmpty() ? finished : acceptedNanos.size();
+    }
+
+    /** Says how many were wrong. */
+    String words() {
+      return lost.isEmpty()
+          ? "%s of %s items finished more than once".formatted(doubled.size(), all())
+          : "%s of %s accepted items did not finish within %s s"
+              .formatted(lost.size(), all(), waitedNanos / Watch.SECOND);
+    }
+  }
 
   /** When each accepted item was accepted. */
   private final NavigableMap<Integer, Long> accepted = new TreeMap<>();
@@ -78,54 +100,21 @@ public final class ItemLedger {
   }
 
   /**
-   * Adds the fate of the items to a result that has passed.
+   * Counts the items.
    *
    * @param usualMentions how often a list names an item that is finished once; empty if doubles are
    *     allowed
-   * @param waitedNanos how long the missing items were awaited
    */
-  public RecoveryResult judge(RecoveryResult passed, OptionalInt usualMentions, long waitedNanos) {
-    List<Integer> lost = missing().stream().filter(id -> !unanswered.containsKey(id)).toList();
-    List<Integer> doubled =
+  public Count count(OptionalInt usualMentions, long waitedNanos) {
+    return new Count(
+        accepted,
+        (int) found.values().stream().filter(times -> times > 0).count(),
+        missing().stream().filter(id -> !unanswered.containsKey(id)).toList(),
         found.keySet().stream()
             .filter(
                 id -> usualMentions.isPresent() && found.get(id) >= 2 * usualMentions.getAsInt())
-            .toList();
-    if (!lost.isEmpty()) {
-      String all =
-          "%s of %s accepted items did not finish within %s s"
-              .formatted(lost.size(), accepted.size(), waitedNanos / Watch.SECOND);
-      return passed.withItems(
-          Outcome.LOST, "Lost work: " + example(all, lost.get(0)), lost.size(), accepted.size());
-    }
-    if (!doubled.isEmpty()) {
-      int finished = (int) found.values().stream().filter(times -> times > 0).count();
-      return passed.withItems(
-          Outcome.DOUBLED,
-          "Doubled work: "
-              + example(
-                  "%s of %s items finished more than once".formatted(doubled.size(), finished),
-                  doubled.get(0))
-              + " If that is allowed, set allow-doubles=true.",
-          doubled.size(),
-          finished);
-    }
-    return accepted.isEmpty()
-        ? passed.withItems(Outcome.UNCLEAR, "The write command did not succeed even once.", 0, 0)
-        : passed.withItems(
-            passed.outcome(),
-            passed.words() + " All %s accepted items were finished.".formatted(accepted.size()),
-            0,
-            accepted.size());
-  }
-
-  private String example(String all, int id) {
-    wrong = Optional.of(new Wrong(id, Optional.ofNullable(accepted.get(id)), all));
-    return all + ", such as " + id + ".";
-  }
-
-  /** Returns the item that {@link #judge} has named. */
-  public Optional<Wrong> wrong() {
-    return wrong;
+            .toList(),
+        waitedNanos,
+        lookUpError());
   }
 }

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param settledMillis the time from the first fault until the result of those runs stopped
  *     changing
  * @param wrongItems how many of the {@code items} were lost or doubled
+ * @param otherCause what else than the stack may explain it
  */
 public record RecoveryResult(
     Outcome outcome,
@@ -37,8 +38,20 @@ public record RecoveryResult(
     long settledMillis,
     int wrongItems,
     int items,
-    Details details) {
+    Details details,
+    OtherCause otherCause) {
   static final String FUNCTION = "recover";
+
+  /** What else than the stack may explain a result. */
+  public enum OtherCause {
+    NONE,
+    /** The tests have failed and passed in turn. */
+    FLAKY_TESTS,
+    /** The tests may fail on what their own interrupted run has left. */
+    LEFTOVERS,
+    /** The requests that Ordeal repeats have stopped the tests. */
+    TRAFFIC
+  }
 
   /**
    * What was seen beside the result.
@@ -66,22 +79,12 @@ public record RecoveryResult(
       @JsonSetter(nulls = Nulls.AS_EMPTY) int brokenCalls,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<UserImpact> impacts,
       @JsonSetter(nulls = Nulls.AS_EMPTY) boolean hadStandby) {
-    static final Details NONE =
-        new Details(
-            "", List.of(), "", List.of(), List.of(), List.of(), List.of(), 0, List.of(), false);
+    static final Details NONE = of(List.of(), "", List.of(), List.of());
 
-    Details marked(List<String> words, List<String> doubts) {
+    static Details of(
+        List<Diagnosis> diagnoses, String output, List<String> marks, List<String> caveats) {
       return new Details(
-          stops,
-          diagnoses,
-          output,
-          jobs,
-          doubts,
-          words,
-          warnings,
-          brokenCalls,
-          impacts,
-          hadStandby);
+          "", diagnoses, output, List.of(), caveats, marks, List.of(), 0, List.of(), false);
     }
 
     /** Returns the few words that its cell has beside the result. */
@@ -91,9 +94,10 @@ public record RecoveryResult(
     }
   }
 
-  /** Histories of earlier releases have no details. */
+  /** Histories of earlier releases have no details, and name no other cause. */
   public RecoveryResult {
     details = Objects.requireNonNullElse(details, Details.NONE);
+    otherCause = Objects.requireNonNullElse(otherCause, OtherCause.NONE);
   }
 
   /** How the check ended. */
@@ -130,22 +134,28 @@ public record RecoveryResult(
 
   /** Returns a result without any fault. */
   public static RecoveryResult of(Outcome outcome, String words) {
-    return new RecoveryResult(outcome, 0, words, "", false, 0, 0, 0, 0, Details.NONE);
+    return of(outcome, words, OtherCause.NONE);
+  }
+
+  public static RecoveryResult of(Outcome outcome, String words, OtherCause otherCause) {
+    return new RecoveryResult(outcome, 0, words, "", false, 0, 0, 0, 0, Details.NONE, otherCause);
   }
 
   /** Returns the failure of a stack that has not started after a kill at its first start. */
   public static RecoveryResult ofFirstStart(String service, long millis, String words) {
+    String cause = "no start after a kill at the first start of " + service;
     return new RecoveryResult(
         Outcome.BROKEN,
         millis,
         "No recovery: " + words,
-        "no start after a kill at the first start of " + service,
+        cause,
         false,
         0,
         0,
         0,
         0,
-        Details.NONE);
+        Details.NONE,
+        OtherCause.NONE);
   }
 
   /** Tells the error of the failure from those that the restarts after it have caused. */
@@ -162,82 +172,39 @@ public record RecoveryResult(
         && (suspicion.outcome.isFailure() || millis < limit.plus(Baseline.SLACK).toMillis());
   }
 
-  /** Returns it with a verdict on the items or requests of its trial. */
-  public RecoveryResult withItems(Outcome verdict, String sentence, int wrong, int all) {
-    String kind =
-        switch (verdict) {
-          case LOST -> "lost work";
-          case DOUBLED -> "doubled work";
-          case DOWNTIME -> "downtime at a graceful stop";
-          default -> "";
-        };
+  /** Returns it with another verdict, and with how many of its items were wrong. */
+  RecoveryResult as(Outcome verdict, String sentence, String kind, int wrong, int all) {
     return new RecoveryResult(
-        verdict, millis, sentence, kind, passedInFault, runs, settledMillis, wrong, all, details);
-  }
-
-  /** Returns it as a failure that has its diagnosis already. */
-  RecoveryResult failing(
-      Outcome verdict, String sentence, String kind, Diagnosis diagnosis, String output) {
-    Details seen =
-        new Details(
-            details.stops,
-            List.of(diagnosis),
-            output,
-            details.jobs,
-            details.caveats,
-            List.of(),
-            List.of(),
-            details.brokenCalls,
-            details.impacts,
-            details.hadStandby);
-    return new RecoveryResult(
-        verdict, millis, sentence, kind, passedInFault, runs, settledMillis, 0, items, seen);
-  }
-
-  /** Returns it as the setting {@code strict} has it: its first warning is a failure. */
-  public RecoveryResult strictly() {
-    return details.warnings.stream()
-        .findFirst()
-        .map(
-            first ->
-                failing(
-                    Outcome.WARNED, "Warning: " + first.title() + ".", first.group(), first, ""))
-        .orElse(this);
+        verdict,
+        millis,
+        sentence,
+        kind,
+        passedInFault,
+        runs,
+        settledMillis,
+        wrong,
+        all,
+        details,
+        otherCause);
   }
 
   public RecoveryResult withSentence(String sentence) {
+    return as(outcome, words + " " + sentence, cause, wrongItems, items);
+  }
+
+  public RecoveryResult with(Details seen) {
     return new RecoveryResult(
         outcome,
         millis,
-        words + " " + sentence,
+        words,
         cause,
         passedInFault,
         runs,
         settledMillis,
         wrongItems,
         items,
-        details);
-  }
-
-  /** Returns a failure with a further line in its diagnosis. */
-  public RecoveryResult with(Diagnosis.Line line) {
-    return with(
-        new Details(
-            details.stops,
-            details.diagnoses.stream().map(each -> each.with(line)).toList(),
-            details.output,
-            details.jobs,
-            details.caveats,
-            details.marks,
-            details.warnings,
-            details.brokenCalls,
-            details.impacts,
-            details.hadStandby));
-  }
-
-  public RecoveryResult with(Details seen) {
-    return new RecoveryResult(
-        outcome, millis, words, cause, passedInFault, runs, settledMillis, wrongItems, items, seen);
+        seen,
+        otherCause);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.ordeal.harness.recovery;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.model.Next;
 import dev.ordeal.workload.settings.Durations;
@@ -108,7 +109,7 @@ public final class RecoveryRule implements Rule {
       };
     }
     if (!watch.hasFailed()) {
-      return new RunAt(watch.nextRunNanos());
+      return new RunAt(isAtLimit() ? limitNanos() : watch.nextRunNanos());
     }
     return switch (phase) {
       case WAITING ->
@@ -154,10 +155,23 @@ public final class RecoveryRule implements Rule {
         0, first.recoveredAtNanos() - first.firstOfStreak().waitedNanos() - faults.endedNanos());
   }
 
+  private long limitNanos() {
+    return faults.endedNanos() + limit.toNanos();
+  }
+
+  /** Returns whether the next run is the one that shows if the stack is back within the limit. */
+  private boolean isAtLimit() {
+    return phase == Phase.WAITING
+        && !first.last().isGood()
+        && first.last().beganNanos() < limitNanos()
+        && first.nextRunNanos() >= limitNanos();
+  }
+
   /** Says so if a stack that has recovered did that after the limit. */
   Optional<String> lateness() {
     return Optional.of(recoveryNanos())
         .filter(nanos -> nanos > limit.toNanos())
+        .filter(any -> first.wasBrokenAt(limitNanos()))
         .map(
             nanos ->
                 "they passed again only after %s s, but the recovery-limit is %s"
@@ -185,7 +199,9 @@ public final class RecoveryRule implements Rule {
         nanos,
         words,
         "",
-        RecoveryResult.Details.NONE.marked(
+        RecoveryResult.Details.of(
+            List.of(),
+            "",
             isLate ? List.of("late") : hasRelapsed ? List.of("unsteady") : List.of(),
             waited < TOLD_WAIT ? List.of() : List.of(WAITED)));
   }
@@ -196,15 +212,24 @@ public final class RecoveryRule implements Rule {
   }
 
   /** Returns whether the stack has failed for longer than most that recover, and is not helped. */
-  public boolean isWaitingLong() {
+  private boolean isWaitingLong() {
     Observation last = first.last();
     return phase == Phase.WAITING
         && !last.isGood()
         && last.endedNanos() - faults.endedNanos() >= baseline.suspicionNanos();
   }
 
+  /** Returns whether the next run may wait for a minute, and still miss nothing about the limit. */
+  public boolean canWait() {
+    long beforeLimit = limitNanos() - first.last().beganNanos();
+    return isWaitingLong() && (beforeLimit <= 0 || beforeLimit > 2 * Watch.LENGTH);
+  }
+
   /** Returns when a further failed run would next change anything, after a run that has failed. */
   public long nextDecisionNanos() {
+    if (isAtLimit()) {
+      return limitNanos();
+    }
     return phase == Phase.WAITING && !isWaitingLong()
         ? Math.min(watch.deadlineNanos(), faults.endedNanos() + baseline.suspicionNanos())
         : watch.deadlineNanos();
@@ -219,6 +244,13 @@ public final class RecoveryRule implements Rule {
     NewErrors.lines(logs.get(), faults.beganNanos(), first.last().endedNanos())
         .forEach(line -> lines.add(line.label() + ": " + line.text()));
     return Optional.of(lines);
+  }
+
+  /** Returns when the tests passed again, or else when they last failed without help. */
+  public long backNanos() {
+    return first.last().isGood()
+        ? faults.endedNanos() + recoveryNanos()
+        : first.last().endedNanos();
   }
 
   /** Returns the last run before any restart. */
@@ -366,6 +398,16 @@ public final class RecoveryRule implements Rule {
             (first.firstOfStreak().endedNanos() - faults.beganNanos()) / 1_000_000,
             0,
             0,
-            details));
+            details,
+            otherCause(outcome)));
+  }
+
+  private OtherCause otherCause(Outcome outcome) {
+    if (outcome == Outcome.UNCLEAR) {
+      return restarted.isEmpty() ? OtherCause.NONE : OtherCause.LEFTOVERS;
+    }
+    return first.keepsReturning() || (outcome.isPass() && first.haveTestsRelapsed())
+        ? OtherCause.FLAKY_TESTS
+        : OtherCause.NONE;
   }
 }

@@ -207,7 +207,8 @@ public enum ServiceFault {
   public enum Group {
     SAME_ADDRESS,
     OTHER_ADDRESS,
-    FIRST_START
+    FIRST_START,
+    BROKEN_CALL
   }
 
   public Group group() {

@@ -2,6 +2,7 @@ package dev.ordeal.harness.recovery;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Follows the runs after a fault or a restart, until they keep passing or the time is up. */
 final class Watch {
@@ -91,6 +92,27 @@ final class Watch {
   /** A run that passes may have waited for the stack, so its delay counts. */
   long recoveredAtNanos() {
     return Math.max(firstOfStreak().beganNanos(), firstOfStreak().endedNanos() - runNanos);
+  }
+
+  private Stream<Observation> sinceFirstPass() {
+    return runs.stream().dropWhile(run -> !run.isGood());
+  }
+
+  boolean haveTestsRelapsed() {
+    return sinceFirstPass().anyMatch(run -> run.testError().isPresent() && run.exits().isEmpty());
+  }
+
+  /**
+   * Returns whether a run has shown the stack broken at this time or later, by failing or by
+   * hanging until it recovered. A few errors after the first pass may be chance.
+   */
+  boolean wasBrokenAt(long nanos) {
+    boolean isChance = sinceFirstPass().filter(run -> !run.isGood()).count() < LEAST_ERRORS;
+    Observation pass = isChance ? sinceFirstPass().findFirst().orElseThrow() : firstOfStreak();
+    return runs.stream()
+            .takeWhile(run -> !run.equals(pass))
+            .anyMatch(run -> run.beganNanos() >= nanos)
+        || pass.endedNanos() - 2 * runNanos - SECOND > Math.max(nanos, pass.beganNanos());
   }
 
   Observation firstOfStreak() {

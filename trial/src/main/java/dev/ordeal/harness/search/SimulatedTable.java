@@ -52,7 +52,7 @@ final class SimulatedTable {
     this.trials = trials;
     this.passes = passes;
     this.hasTests = hasTests;
-    this.tally = new RecoveryTally(trials);
+    this.tally = new RecoveryTally(trials, /* isReal= */ false);
     this.directory = directory;
   }
 

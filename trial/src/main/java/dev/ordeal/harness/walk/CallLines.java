@@ -1,6 +1,7 @@
 package dev.ordeal.harness.walk;
 
 import dev.ordeal.report.search.CallFault;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
@@ -10,9 +11,10 @@ import java.util.stream.Stream;
 /** The lines of a scenario that break a call. */
 final class CallLines {
   static final String LEARN = "learn-calls";
-  static final String DROP_CALL = "drop-call";
-  static final String DROP_REPLY = "drop-reply";
-  static final String HOLD_REPLY = "hold-reply";
+
+  /** The words that these lines begin with. */
+  static final List<String> WORDS =
+      Stream.concat(Stream.of(LEARN), Stream.of(CallFault.values()).map(CallFault::word)).toList();
 
   private static final String COUNT = "[1-9]\\d{0,3}";
   private static final Pattern FORM =
@@ -21,7 +23,7 @@ final class CallLines {
                   + " +from +(?<caller>[^\\s,]+) +to +(?<dependency>[^\\s,]+)"
                   + "(?: +in +\"(?<request>[^\"]*)\"(?: +#(?<place>N))?"
                   + "(?:, +or +call +(?<position>N))?)?"
-                  + "(?:, +in +(?<runs>N) +runs)?(?:, +resent +(?<resends>N) +times)?")
+                  + "(?:, +in +(?<runs>0|N) +runs)?(?:, +resent +(?<resends>N) +times)?")
               .replace("N)", COUNT + ")"));
 
   private CallLines() {}

@@ -121,6 +121,9 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
       WalkStep change = ChangeText.read(text.action);
       return change.with(nodes(first, change.nodes()));
     }
+    if (CallLines.WORDS.contains(first)) {
+      return CallLines.read(text.action);
+    }
     return switch (first) {
       case "write" -> new WalkStep.Write(nodes(first, words));
       case "read" -> new WalkStep.Read(nodes(first, words));
@@ -148,8 +151,7 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
       }
       case CommandLines.AWAIT, CommandLines.WATCH, CommandLines.FAIL ->
           CommandLines.readCheck(text.action);
-      case CallLines.LEARN, CallLines.DROP_CALL, CallLines.DROP_REPLY, CallLines.HOLD_REPLY ->
-          CallLines.read(text.action);
+
       case WalkStep.InterruptStart.WORD -> CommandLines.readInterruption(text.action);
       case CommandLines.RUN, CommandLines.START -> CommandLines.read(text.action);
       case "load" -> {

@@ -250,6 +250,7 @@ public sealed interface WalkStep {
    * @param position the place of the call among all of its request. If the call does not come by
    *     its name, the next run breaks the one there, since a prepared statement has its words only
    *     once
+   * @param runs 0 to break the call only in a request that is sent again, between two runs
    * @param resends how often the call's request is then sent again, into the same fault
    */
   record BreakCall(CallFault way, Call call, OptionalInt position, int runs, int resends)

@@ -108,10 +108,10 @@ class EvidenceTests {
     assertThat(stops.lackOfRequests()).isPresent();
     stops.requestEnded(50, "n2"::equals, Optional.empty());
     stops.requestEnded(50, "n2"::equals, Optional.of("reset"));
-    RecoveryResult passed = RecoveryResult.of(RecoveryResult.Outcome.RECOVERED, "");
+    CheckEvidence seen = Evidence.of(Optional.empty(), stops);
     assertThat(stops.brief()).isEqualTo("1 dropped");
-    assertThat(stops.judge(passed, false).outcome().isPass()).isTrue();
-    assertThat(stops.judge(passed, true).outcome().isFailure()).isTrue();
+    assertThat(new OutcomeRule(false, false).judge(seen).outcome().isPass()).isTrue();
+    assertThat(new OutcomeRule(false, true).judge(seen).outcome().isFailure()).isTrue();
   }
 
   @Test

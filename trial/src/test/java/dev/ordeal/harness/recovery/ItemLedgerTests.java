@@ -10,7 +10,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class ItemLedgerTests {
-  private static final RecoveryResult PASSED = RecoveryResult.of(Outcome.RECOVERED, "");
+  private static RecoveryResult judge(ItemLedger ledger, OptionalInt mentions) {
+    return new OutcomeRule(false, false)
+        .judge(Evidence.of(Optional.of(ledger.count(mentions, 0)), new GracefulStops(0)));
+  }
 
   @Test
   void only_accepted_items_can_be_lost_and_any_can_be_doubled_in_any_format() {
@@ -37,12 +40,12 @@ class ItemLedgerTests {
       }
       List.of(list.toString(), list.toString(), "all have expired").forEach(ledger::listed);
 
-      RecoveryResult result = ledger.judge(PASSED, OptionalInt.of(mentions), 0);
+      RecoveryResult result = judge(ledger, OptionalInt.of(mentions));
 
       assertThat(result.outcome())
           .isEqualTo(lost > 0 ? Outcome.LOST : doubled > 0 ? Outcome.DOUBLED : Outcome.RECOVERED);
       assertThat(result.wrongItems()).isEqualTo(lost > 0 ? lost : doubled);
-      assertThat(ledger.judge(PASSED, OptionalInt.empty(), 0).wrongItems()).isEqualTo(lost);
+      assertThat(judge(ledger, OptionalInt.empty()).wrongItems()).isEqualTo(lost);
     }
   }
 
@@ -56,11 +59,11 @@ class ItemLedgerTests {
     }
 
     ledger.lookedUp(List.of(id, id + 1), Optional.of("timed out"));
-    assertThat(ledger.judge(PASSED, OptionalInt.of(1), 0).wrongItems()).isZero();
+    assertThat(judge(ledger, OptionalInt.of(1)).wrongItems()).isZero();
     assertThat(ledger.lookUpError()).contains("timed out");
 
     ledger.lookedUp(List.of(id + 1), Optional.empty());
-    assertThat(ledger.judge(PASSED, OptionalInt.of(1), 0).words())
+    assertThat(judge(ledger, OptionalInt.of(1)).words())
         .contains("1 of 2 accepted items", "such as " + (id + 1));
   }
 }

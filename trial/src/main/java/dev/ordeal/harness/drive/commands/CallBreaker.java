@@ -3,8 +3,8 @@ package dev.ordeal.harness.drive.commands;
 import dev.ordeal.harness.recovery.BrokenCall;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryRule;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.Answer;
 import dev.ordeal.harness.recovery.calls.CallMap;
@@ -15,12 +15,10 @@ import dev.ordeal.harness.recovery.calls.RecordedRun.Fault;
 import dev.ordeal.harness.recovery.calls.RecordedRun.Hit;
 import dev.ordeal.harness.recovery.calls.SeenCall;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
-import dev.ordeal.nemesis.Scheduler;
-import dev.ordeal.report.search.CallFault;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Breaks one call, and later checks whether that has lost a write or stopped the stack. */
 final class CallBreaker {
@@ -40,7 +38,7 @@ final class CallBreaker {
   /** A call that does not come this often in a row is not waited for. */
   private static final int MISSES = 2;
 
-  private final Scheduler scheduler;
+  private final RunningCopy copy;
   private final RunRecorder recorder;
   private final CallMap map;
   private final BreakCall step;
@@ -49,14 +47,10 @@ final class CallBreaker {
   /** The first run in which the call was broken. */
   private Optional<RunRecorder.Ended> broken = Optional.empty();
 
+  private Optional<Hit> hit = Optional.empty();
   private Optional<MissedEffect> missed = Optional.empty();
-  private Urgency urgency = Urgency.HIGH;
-  private boolean isByPosition;
   private boolean waitedWithoutLimit;
-
-  /** A write whose effect the tests have missed, by a request that must not be sent again. */
-  private Optional<MissedEffect> unchecked = Optional.empty();
-
+  private boolean failsWhenRepeated;
   private int hits;
   private int runs;
   private int resends;
@@ -67,12 +61,8 @@ final class CallBreaker {
    * @param effectLimit how long the effect of a write may take; zero for a first look
    */
   CallBreaker(
-      Scheduler scheduler,
-      RunRecorder recorder,
-      CallMap map,
-      BreakCall step,
-      Duration effectLimit) {
-    this.scheduler = scheduler;
+      RunningCopy copy, RunRecorder recorder, CallMap map, BreakCall step, Duration effectLimit) {
+    this.copy = copy;
     this.recorder = recorder;
     this.map = map;
     this.step = step;
@@ -83,145 +73,8 @@ final class CallBreaker {
     return hits;
   }
 
-  /** Takes the step, whose runs of the tests have this urgency. */
-  void begin(Urgency ofRuns, Runnable then) {
-    urgency = ofRuns;
-    run(effectLimit.isZero() ? MISSES : 2 * MISSES, () -> afterRuns(then));
-  }
-
-  private void run(int tries, Runnable then) {
-    runs++;
-    Predicate<SeenCall> target =
-        isByPosition
-            ? call -> call.standsFor(step.call(), step.position().getAsInt())
-            : call -> call.is(step.call());
-    recorder.run(
-        Optional.of(new Fault(step.way(), target)),
-        urgency,
-        ended -> {
-          recorder.flush();
-          Optional<Hit> hit = ended.run().hit();
-          Runnable next =
-              () -> {
-                recorder.end(ended.run());
-                if (hit.isPresent() ? hits < step.runs() : tries > 1) {
-                  run(hit.isPresent() ? MISSES : tries - 1, then);
-                } else {
-                  then.run();
-                }
-              };
-          if (hit.isPresent()) {
-            hits++;
-            broken = broken.or(() -> Optional.of(ended));
-          } else {
-            isByPosition = !isByPosition && step.position().isPresent();
-          }
-          if (hit.isPresent() && step.way() == CallFault.HOLD_REPLY) {
-            hold(ended.run(), hit.get(), next);
-          } else {
-            next.run();
-          }
-        });
-  }
-
-  private void hold(RecordedRun run, Hit hit, Runnable then) {
-    Polling.await(
-        scheduler,
-        () -> hasGoneOn(run, hit),
-        hit.nanos() + HOLD_NANOS,
-        () -> {
-          waitedWithoutLimit = !hasGoneOn(run, hit) && !run.isFull();
-          then.run();
-        });
-  }
-
-  /** Some clients give a call up and keep its connection. */
-  private boolean hasGoneOn(RecordedRun run, Hit hit) {
-    return hit.call().isGivenUp()
-        || (step.call().request().isEmpty()
-            ? run.hasCallAfter(hit.call())
-            : scheduler.now() - hit.nanos() < LATEST_ANSWER_NANOS
-                && hit.call().exchange().filter(Exchange::hasEnded).isPresent());
-  }
-
-  private void afterRuns(Runnable then) {
-    missed =
-        broken
-            .filter(ended -> ended.tests().testError().isPresent())
-            .filter(any -> step.way() != CallFault.HOLD_REPLY && step.runs() == 1)
-            .flatMap(ended -> MissedEffect.in(ended.run(), recorder.usual()));
-    if (missed.filter(effect -> !recorder.resender().allows(effect.read())).isPresent()) {
-      unchecked = missed.filter(effect -> !effect.mayBeOutage());
-      missed = Optional.empty();
-    }
-    Runnable repeat = () -> resendIntoFault(MISSES, scheduler.now() + LONGEST_RESENDS_NANOS, then);
-    if (missed.filter(effect -> !effect.mayBeOutage()).isPresent()) {
-      // Further requests could bring the effect about, or change what the read gets.
-      awaitEffect(scheduler.now(), () -> (missed.get().persists() ? then : repeat).run());
-    } else {
-      repeat.run();
-    }
-  }
-
-  private void awaitEffect(long sinceNanos, Runnable then) {
-    readAgain(
-        isAnswered -> {
-          long waited = scheduler.now() - sinceNanos;
-          boolean isOver =
-              waited >= Math.max(effectLimit.toNanos(), BETWEEN_READS_NANOS)
-                  && (missed.get().persists() || !isAnswered);
-          if (isOver || missed.get().isExplained()) {
-            then.run();
-          } else {
-            long pause = Math.min(10 * SECOND, Math.max(BETWEEN_READS_NANOS, waited / 4));
-            scheduler.schedule(scheduler.now() + pause, () -> awaitEffect(sinceNanos, then));
-          }
-        });
-  }
-
-  private void readAgain(Consumer<Boolean> then) {
-    recorder.attach();
-    recorder.resend(
-        missed.orElseThrow().read(),
-        Optional.empty(),
-        Exchange::isComplete,
-        resent -> {
-          Optional<Answer> answer = resent.exchange().answer();
-          answer.ifPresent(missed.get()::add);
-          then.accept(answer.isPresent());
-        });
-  }
-
-  private Optional<Hit> hit() {
-    return broken.flatMap(ended -> ended.run().hit());
-  }
-
-  private Optional<Exchange> request() {
-    return hit().flatMap(each -> each.call().exchange());
-  }
-
-  /** A request without an answer has met a crash or a hang, which need no repetition. */
-  private void resendIntoFault(int tries, long untilNanos, Runnable then) {
-    Optional<Exchange> request =
-        request().filter(each -> recorder.resender().allows(each) && each.answer().isPresent());
-    if (request.isEmpty()
-        || tries == 0
-        || resends >= step.resends()
-        || scheduler.now() >= untilNanos) {
-      then.run();
-      return;
-    }
-    resends++;
-    recorder.resend(
-        request.get(),
-        Optional.of(new Fault(step.way(), hit().orElseThrow().call()::isRepeatedBy)),
-        Exchange::hasEnded,
-        resent -> {
-          hits += resent.wasHit() ? 1 : 0;
-          boolean goesOn =
-              resent.exchange().answer().filter(each -> !each.isRateLimit()).isPresent();
-          resendIntoFault(!goesOn ? 0 : resent.wasHit() ? MISSES : tries - 1, untilNanos, then);
-        });
+  String caller() {
+    return step.call().caller();
   }
 
   /** Returns the run of the tests in which the call was broken. */
@@ -229,18 +82,171 @@ final class CallBreaker {
     return broken.map(RunRecorder.Ended::tests);
   }
 
-  BrokenCall seen() {
+  /** Takes the step, whose runs of the tests have this urgency. */
+  void breakCall(Urgency urgency) {
+    if (step.runs() == 0) {
+      breakBetweenRuns(urgency);
+      return;
+    }
+    breakInRuns(urgency);
+    missed =
+        broken
+            .filter(ended -> ended.tests().testError().isPresent())
+            .filter(any -> !step.way().isLasting() && step.runs() == 1)
+            .flatMap(ended -> MissedEffect.in(ended.run(), recorder.usual()))
+            .filter(effect -> mayRead(effect) || !effect.mayBeOutage());
+    // Further requests could bring the effect about, or change what the read gets.
+    missed.filter(effect -> !effect.mayBeOutage()).ifPresent(this::awaitEffect);
+    if (missed.filter(MissedEffect::persists).isEmpty()) {
+
+      hit.map(Hit::call).ifPresent(this::resendIntoFault);
+    }
+  }
+
+  private void breakInRuns(Urgency urgency) {
+    boolean isByPosition = false;
+    for (int tries = effectLimit.isZero() ? MISSES : 2 * MISSES;
+        tries > 0 && hits < step.runs();
+        runs++) {
+      RunRecorder.Ended ended =
+          recorder.run(Optional.of(new Fault(step.way(), target(isByPosition))), urgency);
+      recorder.flush();
+      Optional<Hit> now = ended.run().hit();
+      if (now.isPresent()) {
+        hits++;
+        tries = MISSES;
+        broken = broken.or(() -> Optional.of(ended));
+        hit = hit.or(() -> now);
+        if (step.way().isLasting()) {
+          copy.poll(() -> hasGoneOn(ended.run(), now.get()), now.get().nanos() + HOLD_NANOS);
+          waitedWithoutLimit = !hasGoneOn(ended.run(), now.get()) && !ended.run().isFull();
+        }
+      } else {
+        tries--;
+        isByPosition = !isByPosition && step.position().isPresent();
+      }
+      recorder.end(ended.run());
+    }
+  }
+
+  private Predicate<SeenCall> target(boolean isByPosition) {
+    return isByPosition
+        ? call -> call.standsFor(step.call(), step.position().getAsInt())
+        : call -> call.is(step.call());
+  }
+
+  /**
+   * Breaks the call in a request that Ordeal sends itself, so that no run of the tests is
+   * interrupted. That request must leave the tests working if its call is not broken.
+   */
+  private void breakBetweenRuns(Urgency urgency) {
+    RecordedRun run = recorder.runPlainly(urgency).run();
+    Optional<SeenCall> call =
+        run.find(target(false)).or(() -> run.find(target(step.position().isPresent())));
+    Optional<Exchange> request = call.flatMap(this::repeatable);
+    if (request.isPresent()) {
+      recorder.resend(request.get(), Optional.empty(), Exchange::hasEnded);
+      failsWhenRepeated = !recorder.runPlainly(urgency).tests().isGood();
+      call.filter(any -> !failsWhenRepeated).ifPresent(this::resendIntoFault);
+    }
+  }
+
+  /** A request without an answer has met a crash or a hang, which need no repetition. */
+  private Optional<Exchange> repeatable(SeenCall call) {
+    return call.exchange()
+        .filter(each -> recorder.resender().allows(each) && each.answer().isPresent());
+  }
+
+  /** Some clients give a call up and keep its connection. */
+  private boolean hasGoneOn(RecordedRun run, Hit held) {
+    return held.call().isGivenUp()
+        || (step.call().request().isEmpty()
+            ? run.hasCallAfter(held.call())
+            : copy.now() - held.nanos() < LATEST_ANSWER_NANOS
+                && held.call().exchange().filter(Exchange::hasEnded).isPresent());
+  }
+
+  private boolean mayRead(MissedEffect effect) {
+    return recorder.resender().allows(effect.read());
+  }
+
+  /** Sends the read again until it shows the effect, or until the effect is overdue. */
+  private void awaitEffect(MissedEffect effect) {
+    for (long since = copy.now(); mayRead(effect); ) {
+      recorder.attach();
+      Optional<Answer> answer =
+          recorder
+              .resend(effect.read(), Optional.empty(), Exchange::isComplete)
+              .exchange()
+              .answer();
+      answer.ifPresent(effect::add);
+      long waited = copy.now() - since;
+      boolean isOverdue = waited >= Math.max(effectLimit.toNanos(), BETWEEN_READS_NANOS);
+      if (effect.isExplained() || (isOverdue && (effect.persists() || answer.isEmpty()))) {
+        return;
+      }
+      copy.sleepUntil(
+          copy.now() + Math.min(10 * SECOND, Math.max(BETWEEN_READS_NANOS, waited / 4)));
+    }
+  }
+
+  private void resendIntoFault(SeenCall call) {
+    Optional<Exchange> request = repeatable(call);
+    long untilNanos = copy.now() + LONGEST_RESENDS_NANOS;
+    for (int tries = MISSES;
+        request.isPresent() && tries > 0 && resends < step.resends() && copy.now() < untilNanos; ) {
+      resends++;
+      RunRecorder.Resent resent =
+          recorder.resend(
+              request.get(),
+              Optional.of(new Fault(step.way(), call::isRepeatedBy)),
+              Exchange::hasEnded);
+      hits += resent.wasHit() ? 1 : 0;
+      tries = resent.wasHit() ? MISSES : tries - 1;
+      if (resent.exchange().answer().filter(each -> !each.isRateLimit()).isEmpty()) {
+        return;
+      }
+    }
+  }
+
+  /** Completes the evidence of the fault, once the rule of recovery has this result. */
+  BrokenCall examine(RecoveryResult result, RecoveryRule rule) {
+    Optional<Exchange> request = hit.flatMap(each -> each.call().exchange());
+    if (result.outcome().isPass()) {
+      missed.filter(MissedEffect::mayBeOutage).ifPresent(this::awaitEffect);
+    } else if (rule.wasRepaired()
+        && rule.lastUnaided().exits().isEmpty()
+        && hit.isPresent()
+        && (hits > 1 || resends > 0)) {
+      failsWhenRepeated = !passesWithoutFault(request);
+    }
     return new BrokenCall(
         step,
         hits,
         map.positionOf(step.call()),
-        hit().filter(each -> !each.call().is(step.call())).isPresent(),
-        request()
-            .filter(any -> step.way() != CallFault.HOLD_REPLY)
+        hit.filter(each -> !each.call().is(step.call())).isPresent(),
+        request
+            .filter(any -> !step.way().isLasting())
             .or(() -> missed.map(MissedEffect::write))
             .map(this::fateOf),
-        brokenRun().filter(run -> run.testError().isEmpty()).isPresent(),
-        waitedWithoutLimit);
+        waitedWithoutLimit,
+        missed
+            .filter(effect -> effect.persists() || !mayRead(effect))
+            .map(
+                effect ->
+                    new BrokenCall.Missed(
+                        effect.words(), brokenRun().orElseThrow(), doubtOf(effect))),
+        failsWhenRepeated);
+  }
+
+  private Optional<String> doubtOf(MissedEffect effect) {
+    if (!mayRead(effect)) {
+      return Optional.of(
+          "The write may be lost or only late, and Ordeal may not send that request again to find out.");
+    }
+    return Optional.of(
+            "That read never shows a value of the write, so Ordeal cannot tell whether the write is lost.")
+        .filter(any -> !effect.isEvident());
   }
 
   private String fateOf(Exchange request) {
@@ -249,79 +255,18 @@ final class CallBreaker {
         + request.answer().map(answer -> how + answer.status()).orElse(" got no readable answer");
   }
 
-  /** Judges the fault, once the rule of recovery has this result. */
-  void judge(RecoveryResult result, RecoveryRule rule, Consumer<RecoveryResult> then) {
-    if (result.outcome().isPass() && unchecked.isPresent()) {
-      then.accept(
-          RecoveryResult.of(
-              Outcome.UNCLEAR,
-              "%s, but then %s. The write may be lost or only late, and Ordeal may not send that request again to find out."
-                  .formatted(fateOf(unchecked.get().write()), unchecked.get().words())));
-    } else if (result.outcome().isPass()) {
-      judgeEffect(result, then);
-    } else if (hits == 0) {
-      then.accept(unclear("The tests failed although the call was not broken.", result));
-    } else if (result.outcome() != Outcome.BROKEN || !rule.lastUnaided().exits().isEmpty()) {
-      then.accept(result);
-    } else if (!rule.wasRepaired()) {
-      then.accept(
-          unclear("The tests may stumble over what their interrupted run has left.", result));
-    } else if (hits == 1 && resends == 0) {
-      then.accept(result);
-    } else {
-      recorder.attach();
-      repeatWithoutFault(
-          2 * resends,
-          runs,
-          passed ->
-              then.accept(
-                  passed
-                      ? result
-                      : unclear("Its request cannot be repeated, even without a fault.", result)));
-    }
-  }
-
-  private static RecoveryResult unclear(String why, RecoveryResult result) {
-    return RecoveryResult.of(Outcome.UNCLEAR, why + " " + result.words());
-  }
-
   /** The repetitions alone may stop the tests, as under a rate limit that a restart resets. */
-  private void repeatWithoutFault(int requests, int testRuns, Consumer<Boolean> then) {
-    if (requests > 0) {
-      recorder.resend(
-          request().orElseThrow(),
-          Optional.empty(),
-          Exchange::hasEnded,
-          resent ->
-              repeatWithoutFault(resent.exchange().hasEnded() ? requests - 1 : 0, testRuns, then));
-      return;
+  private boolean passesWithoutFault(Optional<Exchange> request) {
+    recorder.attach();
+    boolean isAnswered = true;
+    for (int sent = 0; sent < 2 * resends && isAnswered; sent++) {
+      isAnswered =
+          recorder
+              .resend(request.orElseThrow(), Optional.empty(), Exchange::hasEnded)
+              .exchange()
+              .hasEnded();
     }
-    recorder.run(
-        Optional.empty(),
-        Urgency.USUAL,
-        ended -> {
-          recorder.end(ended.run());
-          boolean passed = ended.tests().testError().isEmpty();
-          if (passed && testRuns > 1) {
-            repeatWithoutFault(0, testRuns - 1, then);
-          } else {
-            then.accept(passed);
-          }
-        });
-  }
-
-  private void judgeEffect(RecoveryResult passed, Consumer<RecoveryResult> then) {
-    Runnable decide =
-        () ->
-            then.accept(
-                missed
-                    .filter(MissedEffect::persists)
-                    .map(effect -> seen().lost(passed, effect, brokenRun().orElseThrow()))
-                    .orElse(passed));
-    if (missed.filter(MissedEffect::mayBeOutage).isPresent()) {
-      awaitEffect(scheduler.now(), decide);
-    } else {
-      decide.run();
-    }
+    return IntStream.range(0, runs)
+        .allMatch(any -> recorder.runPlainly(Urgency.USUAL).tests().isGood());
   }
 }

@@ -2,122 +2,104 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.nemesis.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Learns the calls of one copy of a stack, and has a {@link CallBreaker} for each that is broken.
  */
 final class CallSteps {
-  private final Scheduler scheduler;
+  private final RunningCopy copy;
+
   private final RunRecorder recorder;
   private int steps;
   private Optional<CallMap> map = Optional.empty();
   private Optional<CallBreaker> latest = Optional.empty();
   private Optional<RecordedRun> checkingRun = Optional.empty();
+  private boolean isJudged = true;
 
-  /**
-   * The first step since the stack was last judged. Its repetition only looks for a stuck service.
-   */
-  private Optional<CallBreaker> unjudged = Optional.empty();
-
-  CallSteps(Scheduler scheduler, RunRecorder recorder) {
-    this.scheduler = scheduler;
+  CallSteps(RunningCopy copy, RunRecorder recorder) {
+    this.copy = copy;
     this.recorder = recorder;
   }
 
   /**
    * Runs the tests three times, unless that is done. The first run shows which parts of paths are
    * constant, and the other two which calls are.
-   *
-   * @param failed hears why the calls cannot be learned
    */
-  void learn(Consumer<CallMap> then, Consumer<String> failed) {
+  CallMap learn() {
     if (map.isPresent()) {
-      then.accept(map.get());
-      return;
+      return map.get();
     }
-    Consumer<RecordedRun> thirdRun =
-        second ->
-            record(
-                third -> {
-                  recorder.usual().learn(second);
-                  recorder.usual().learn(third);
-                  finish(CallMap.of(second, third), third, then, failed);
-                },
-                failed);
-    record(
-        first -> {
-          recorder.names().endLearning();
-          record(thirdRun, failed);
-        },
-        failed);
-  }
-
-  private void finish(
-      CallMap seen, RecordedRun last, Consumer<CallMap> then, Consumer<String> failed) {
+    record();
+    recorder.names().endLearning();
+    RecordedRun second = record();
+    RecordedRun third = record();
+    recorder.usual().learn(second);
+    recorder.usual().learn(third);
+    CallMap seen = CallMap.of(second, third);
     Optional<String> blindSpot = recorder.blindSpot();
     if (seen.entries().isEmpty() && blindSpot.isPresent()) {
-      failed.accept(Phrases.capitalized(blindSpot.get()) + ".");
-      return;
+      throw unclear(Phrases.capitalized(blindSpot.get()));
     }
     try {
-      recorder.resender().open(last);
+      recorder.resender().open(third);
     } catch (EnvironmentException e) {
-      failed.accept("Ordeal cannot send the requests of the tests again: " + e.getMessage() + ".");
-      return;
+      throw unclear("Ordeal cannot send the requests of the tests again: " + e.getMessage());
     }
     map = Optional.of(blindSpot.map(seen::withRemark).orElse(seen));
-    then.accept(map.get());
+    return map.get();
   }
 
-  private void record(Consumer<RecordedRun> then, Consumer<String> failed) {
+  private static NoVerdict unclear(String why) {
+    return new NoVerdict(RecoveryResult.of(Outcome.UNCLEAR, why + "."));
+  }
+
+  private RecordedRun record() {
     Optional<String> problem = recorder.attach();
     if (problem.isPresent()) {
-      failed.accept("Ordeal cannot see the calls between the services: " + problem.get() + ".");
-      return;
+      throw unclear("Ordeal cannot see the calls between the services: " + problem.get());
     }
-    recorder.run(
-        Optional.empty(),
-        Urgency.HIGH,
-        ended -> {
-          recorder.end(ended.run());
-          ended
-              .tests()
-              .testError()
-              .ifPresentOrElse(
-                  error ->
-                      failed.accept(
-                          "The tests failed while their calls were watched: " + error + "."),
-                  () -> then.accept(ended.run()));
-        });
+    // A single failure is chance or flaky tests, which the copy without faults will tell apart.
+    for (int failed = 1; ; failed++) {
+      RunRecorder.Ended ended = recorder.runPlainly(Urgency.HIGH);
+      if (ended.tests().isGood()) {
+        return ended.run();
+      } else if (failed == ControlRule.LASTING) {
+        throw unclear(
+            "The tests failed while their calls were watched: " + ended.tests().problem());
+      }
+    }
   }
 
-  void take(WalkStep.BreakCall step, Duration effectLimit, Runnable then) {
-    latest =
-        Optional.of(new CallBreaker(scheduler, recorder, map.orElseThrow(), step, effectLimit));
-    unjudged = unjudged.or(() -> latest);
+  void take(WalkStep.BreakCall step, Duration effectLimit) {
+    CallBreaker breaker = new CallBreaker(copy, recorder, map.orElseThrow(), step, effectLimit);
+    latest = Optional.of(breaker);
+    isJudged = false;
     // Other copies get a turn in every second step. One in each would add half to its length.
-    latest.get().begin(++steps % 2 == 0 ? Urgency.HIGH : Urgency.FOLLOWED, then);
+    breaker.breakCall(++steps % 2 == 0 ? Urgency.HIGH : Urgency.FOLLOWED);
   }
 
   int hits() {
     return latest.map(CallBreaker::hits).orElse(0);
   }
 
+  /** Returns the latest step, unless the stack has been judged since. */
   Optional<CallBreaker> unjudged() {
-    return unjudged;
+    return latest.filter(any -> !isJudged);
   }
 
   void markJudged() {
-    unjudged = Optional.empty();
+    isJudged = true;
   }
 
   /** Hears that a run of the tests is about to check the stack. */

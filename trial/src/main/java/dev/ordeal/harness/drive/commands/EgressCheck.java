@@ -1,15 +1,13 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.egress.Destination;
 import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
-import dev.ordeal.report.search.Diagnosis;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +29,7 @@ final class EgressCheck {
    */
   private static final int MOST_STRAY_USES = 20;
 
-  private final RunningTrial trial;
+  private final RunningCopy copy;
   private final AtomicInteger strayUses = new AtomicInteger();
   private final Containers containers;
   private final Optional<Egress> egress;
@@ -41,9 +39,9 @@ final class EgressCheck {
   /** Many services wait for another one by crashing, which says nothing of the outside. */
   private Map<String, Integer> crashesAtStart = Map.of();
 
-  EgressCheck(RunningTrial trial, Optional<TrafficRecorder> recorder) {
-    this.trial = trial;
-    containers = (Containers) trial.deployment();
+  EgressCheck(RunningCopy copy, Optional<TrafficRecorder> recorder) {
+    this.copy = copy;
+    containers = copy.containers();
     egress = containers.egress();
     egress.ifPresent(way -> recorder.ifPresent(runs -> way.follow(runs::underWay)));
   }
@@ -64,35 +62,24 @@ final class EgressCheck {
   }
 
   /**
-   * Hears that the tests have passed twice on the fresh copy.
-   *
-   * @param then hears what may be sent again
-   * @param unfit hears instead why the copy cannot be used
+   * Hears that the tests have passed twice on the fresh copy, and returns what may be sent again.
    */
-  void started(TrafficMode asked, Consumer<TrafficMode> then, Consumer<String> unfit) {
+  TrafficMode started(TrafficMode asked) {
     if (egress.isEmpty()) {
-      then.accept(TrafficMode.OFF);
-      return;
+      return TrafficMode.OFF;
     }
     Egress way = egress.get();
     if (!way.started()) {
-      unfit.accept("The tests passed only after Ordeal had opened the way out.");
-      return;
+      throw NoVerdict.ofUnusableTests("The tests passed only after Ordeal had opened the way out.");
     }
     crashesAtStart = crashes();
     EgressPolicy.State state = way.policy().state();
-    Runnable decide =
-        () -> {
-          way.endStart();
-          then.accept(
-              asked.within(
-                  state, way.usesBesideWrites() == usesBeforePasses && way.policy().allowsReads()));
-        };
     if (state == EgressPolicy.State.OPEN) {
-      trial.scheduler().schedule(trial.scheduler().now() + WORKER_NANOS, decide);
-    } else {
-      decide.run();
+      copy.sleepUntil(copy.now() + WORKER_NANOS);
     }
+    way.endStart();
+    return asked.within(
+        state, way.usesBesideWrites() == usesBeforePasses && way.policy().allowsReads());
   }
 
   /**
@@ -110,7 +97,7 @@ final class EgressCheck {
                           && strayUses.incrementAndGet() > MOST_STRAY_USES) {
                         way.listen(any -> {});
                         way.policy().forbidReads();
-                        trial.scheduler().execute(() -> stop.accept(to));
+                        copy.scheduler().execute(() -> stop.accept(to));
                       }
                     }));
   }
@@ -121,29 +108,28 @@ final class EgressCheck {
   }
 
   /**
-   * Adds the refused connections to any result but a pass. If the stack stays broken whatever is
-   * restarted, and has never worked without one of them, Ordeal itself may be the cause.
+   * Returns whether a connection was refused without which the stack has never been seen to work.
    */
-  RecoveryResult explain(RecoveryResult result, boolean wasRepaired) {
+  boolean hasNewRefusals() {
+    return egress.filter(way -> !way.newRefusals().isEmpty()).isPresent();
+  }
+
+  /** Hears the result of a check, and names the refused connections unless it is a pass. */
+  Optional<String> refusalsBeside(RecoveryResult result) {
     if (result.outcome().isPass()) {
       egress.ifPresent(Egress::passed);
       strayUses.set(0);
     }
     List<Destination> refused = egress.map(Egress::refusals).orElse(List.of());
     if (refused.isEmpty()) {
-      return result;
+      return Optional.empty();
     }
-    Egress way = egress.get();
     if (result.outcome().isUnfit() && hasCrashedWithoutFault(refused)) {
-      way.policy().suspectNeed();
+      egress.get().policy().suspectNeed();
     }
-    if (result.outcome() == Outcome.BROKEN && !wasRepaired && !way.newRefusals().isEmpty()) {
-      return RecoveryResult.of(
-          Outcome.UNCLEAR, result.words() + " " + words(way.newRefusals()) + ".");
-    }
-    return result.outcome().isFailure()
-        ? result.with(new Diagnosis.Line("outside", words(refused)))
-        : result.withSentence(words(refused) + ".");
+    return Optional.of(
+        "Ordeal has closed the way out, and refused the connections from %s; if that is the cause, add %s"
+            .formatted(Destination.words(refused), Destination.shareOption(refused)));
   }
 
   private Map<String, Integer> crashes() {
@@ -155,14 +141,9 @@ final class EgressCheck {
 
   private boolean hasCrashedWithoutFault(List<Destination> refused) {
     Map<String, Integer> now = crashes();
-    return trial.recorder().effectiveFaults() == 0
+    return copy.faults().effective() == 0
         && refused.stream()
             .map(Destination::service)
             .anyMatch(each -> now.getOrDefault(each, 0) > crashesAtStart.getOrDefault(each, 0));
-  }
-
-  private static String words(List<Destination> refused) {
-    return "Ordeal has closed the way out, and refused the connections from %s; if that is the cause, add %s"
-        .formatted(Destination.words(refused), Destination.shareOption(refused));
   }
 }

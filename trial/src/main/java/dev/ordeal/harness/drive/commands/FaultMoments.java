@@ -1,168 +1,178 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.recovery.Coordinator;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.ServicesTarget.Service;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkStep;
-import java.util.function.Consumer;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Gets repeated requests or a run of the tests under way just before each fault of a walk, and adds
  * the fault to the timeline.
  */
 final class FaultMoments {
-  /** When a run of the tests must be under way. */
-  enum AmidTests {
-    NEVER,
-    /** At the first fault of each check, unless requests are being repeated. */
-    WITHOUT_REQUESTS,
-    ALWAYS
-  }
-
-  private final RunningTrial trial;
+  private final RunningCopy copy;
+  private final TestSuite suite;
+  private final TrafficMode mode;
   private final RecoveryEvidence evidence;
   private final FaultTraffic traffic;
   private final TestRuns runs;
-  private final Consumer<Observation> ranInFault;
+  private final Coordinator coordinator;
   private WalkStep present = new WalkStep.Wait(0);
   private boolean isRepairing;
   private boolean hasHadFault;
 
-  /**
-   * Creates one for a trial.
-   *
-   * @param ranInFault hears each run of the tests that it has started
-   */
   FaultMoments(
-      RunningTrial trial,
+      RunningCopy copy,
+      TestSuite suite,
+      TrafficMode mode,
       RecoveryEvidence evidence,
       FaultTraffic traffic,
       TestRuns runs,
-      Consumer<Observation> ranInFault) {
-    this.trial = trial;
+      Coordinator coordinator) {
+    this.copy = copy;
+    this.suite = suite;
+    this.mode = mode;
     this.evidence = evidence;
     this.traffic = traffic;
     this.runs = runs;
-    this.ranInFault = ranInFault;
-  }
-
-  private long now() {
-    return trial.scheduler().now();
+    this.coordinator = coordinator;
   }
 
   /** Hears a step before it is taken. */
   void taking(WalkStep step) {
     present = step;
-    releaseHost(step);
-    boolean beginsOrEnds =
-        step instanceof WalkStep.Back
-            || step instanceof WalkStep.Fast
-            || step instanceof WalkStep.BreakCall;
-    if (beginsOrEnds && !isRepairing) {
-      evidence.timeline().add(now(), step);
+    if (!coordinator.wantsTraffic()) {
+      traffic.stop();
     }
-    isRepairing &= !(step instanceof WalkStep.Back);
-  }
-
-  /** The faults of a node's links also hit the tests that reach it from the host. */
-  private void hinderHost(WalkStep step) {
-    Containers containers = (Containers) trial.deployment();
-    if (step instanceof WalkStep.Out out && out.way() == WalkStep.Way.CUT) {
-      out.nodes().forEach(node -> containers.hinderHost(node, true, 0));
-    } else if (step instanceof WalkStep.Slow slow && slow.part() == WalkStep.Part.LINKS) {
-      slow.nodes().forEach(node -> containers.hinderHost(node, false, slow.nanos()));
+    boolean endsFault = step instanceof WalkStep.Back || step instanceof WalkStep.Fast;
+    if (endsFault) {
+      ServicesTarget.servicesOf(copy.target()).stream()
+          .flatMap(each -> each.nodes().stream())
+          .filter(node -> step instanceof WalkStep.Fast || step.nodes().contains(node))
+          .forEach(node -> copy.containers().hinderHost(node, false, 0));
+    }
+    if ((endsFault || step instanceof WalkStep.BreakCall) && !isRepairing) {
+      evidence.timeline().add(copy.now(), step);
     }
   }
 
-  private void releaseHost(WalkStep step) {
-    Containers containers = (Containers) trial.deployment();
-    if (step instanceof WalkStep.Back || step instanceof WalkStep.Fast) {
-      (step instanceof WalkStep.Back ? step.nodes() : trial.deployment().cluster().nodes())
-          .forEach(node -> containers.hinderHost(node, false, 0));
-    }
-  }
-
-  void repairing(String service) {
+  /** Restarts a service, to see whether that helps. That restart is not a fault. */
+  void repair(String service) {
+    List<String> nodes = ServicesTarget.nodesOf(copy.target(), service);
+    evidence
+        .timeline()
+        .add(copy.now(), "Ordeal restarts " + service + ", to see whether that helps");
     isRepairing = true;
-    evidence.timeline().add(now(), "Ordeal restarts " + service + ", to see whether that helps");
+    copy.take(List.of(new WalkStep.Out(WalkStep.Way.KILL, nodes), new WalkStep.Back(nodes)));
+    isRepairing = false;
   }
 
-  void injecting(AmidTests amid, Runnable inject) {
+  /**
+   * Injects faults again. A trigger counts from the start of the trial, so it would not come again.
+   */
+  void repeat(List<WalkStep> steps) {
+    copy.take(
+        steps.stream()
+            .filter(step -> !(step instanceof WalkStep.FailSuite))
+            .filter(step -> !(step instanceof WalkStep.AwaitSuite))
+            .filter(step -> !(step instanceof WalkStep.InterruptStart))
+            .map(WalkStep::action)
+            .toList());
+  }
+
+  /** Waits for the moment at which the present step is to inject its fault. */
+  void beforeFault() {
     if (isRepairing) {
-      inject.run();
       return;
     }
     WalkStep step = present;
-    Runnable noted =
-        () -> {
-          evidence.timeline().add(now(), step);
-          hinderHost(step);
-          inject.run();
-        };
-    prepare(
-        isFirst -> {
-          if (isFirst && step instanceof WalkStep.Out out && out.way() == WalkStep.Way.KILL) {
-            evidence.beforeFault();
-          }
-          if (needsTests(amid, isFirst)) {
-            amidTests(noted);
-          } else {
-            traffic.surge(noted);
-          }
-        });
+    boolean isFirst = prepare();
+    if (isFirst && step instanceof WalkStep.Out out && out.way() == WalkStep.Way.KILL) {
+      evidence.beforeFault();
+    }
+    if (isFirst && needsTests(step.nodes())) {
+      awaitMiddleOfRun();
+    }
+    traffic.surge();
+    evidence.timeline().add(copy.now(), step);
+    // The faults of a node's links also hit the tests that reach it from the host.
+    if (step instanceof WalkStep.Out out && out.way() == WalkStep.Way.CUT) {
+      out.nodes().forEach(node -> copy.containers().hinderHost(node, true, 0));
+    } else if (step instanceof WalkStep.Slow slow && slow.part() == WalkStep.Part.LINKS) {
+      slow.nodes().forEach(node -> copy.containers().hinderHost(node, false, slow.nanos()));
+    }
   }
 
-  void stopping(String node, AmidTests amid, Runnable stop) {
-    Runnable noted =
-        () -> {
-          evidence.stops().began(node, now());
-          evidence.timeline().stopping(now(), node);
-          stop.run();
-        };
-    prepare(
-        isFirst -> {
-          Runnable amidRequests = () -> traffic.meetStop(serviceOf(node), noted);
-          if (needsTests(amid, isFirst)) {
-            amidTests(amidRequests);
-          } else {
-            amidRequests.run();
-          }
-        });
+  /** Waits for the moment at which a node is to get its stop signal. */
+  void beforeStop(String node) {
+    boolean isFirst = prepare();
+    if (isFirst && suite.items().isPresent()) {
+      evidence
+          .beforeFault(); // The connections show whether the node is the database of the writes.
+    }
+    // Where downtime is forbidden and no clients write, a run of the tests must meet the stop.
+    if (suite.items().isEmpty() && evidence.forbidsDowntime() && runs.tests().isIdle()) {
+      evidence.aimedAtStop(runs.baseline().runNanos());
+      awaitMiddleOfRun();
+    } else if (isFirst && needsTests(List.of(node))) {
+      awaitMiddleOfRun();
+    }
+    traffic.meetStop(servicesOf(List.of(node)).get(0));
+    evidence.stops().began(node, copy.now());
+    evidence.timeline().stopping(copy.now(), node);
   }
 
-  private boolean needsTests(AmidTests amid, boolean isFirstFault) {
-    return runs.tests().isIdle()
-        && (amid == AmidTests.ALWAYS
-            || (amid == AmidTests.WITHOUT_REQUESTS && isFirstFault && !traffic.isSending()));
+  /** The tests stand in if no repeated request reaches the service. */
+  private boolean needsTests(List<String> nodes) {
+    return mode != TrafficMode.OFF
+        && suite.items().isEmpty()
+        && coordinator.wantsTraffic()
+        && runs.tests().isIdle()
+        && servicesOf(nodes).stream().noneMatch(traffic::reaches);
   }
 
-  private void amidTests(Runnable fault) {
-    runs.run(
-        Urgency.HIGH,
-        () -> trial.scheduler().schedule(now() + runs.baseline().runNanos() / 2, fault),
-        ranInFault);
+  private void awaitMiddleOfRun() {
+    long beganNanos =
+        copy.await(
+            then -> runs.begin(Urgency.HIGH, () -> then.accept(copy.now()), this::ranInFault));
+    copy.sleepUntil(beganNanos + runs.baseline().runNanos() / 2);
   }
 
-  private String serviceOf(String node) {
-    return ServicesTarget.servicesOf(trial.target()).stream()
-        .filter(each -> each.nodes().contains(node))
-        .findFirst()
-        .orElseThrow()
-        .name();
+  void ranInFault(Observation run) {
+    coordinator.tell(new CopyEvent.Observed(run));
+    evidence.ranInFault(run);
+    // A run that merely stands in for traffic makes further requests while the service is away.
+    if (!suite.isOfHealth() && (mode == TrafficMode.OFF || evidence.forbidsDowntime())) {
+      evidence.commandEnded(run.beganNanos(), runs.tests()::runsOn, run.testError());
+    }
   }
 
-  /** Calls back with whether this is the first fault of its check. */
-  private void prepare(Consumer<Boolean> then) {
+  private List<String> servicesOf(List<String> nodes) {
+    return ServicesTarget.servicesOf(copy.target()).stream()
+        .filter(each -> !Collections.disjoint(each.nodes(), nodes))
+        .map(Service::name)
+        .toList();
+  }
+
+  /** Readies the traffic, and returns whether this is the first fault of its check. */
+  private boolean prepare() {
     boolean isFirst = !hasHadFault;
     hasHadFault = true;
-    traffic.prepare(() -> then.accept(isFirst));
+    traffic.prepare();
+    return isFirst;
   }
 
   void stopped(String node) {
     evidence.stopped(node);
-    evidence.timeline().stopped(now(), node, present);
+    evidence.timeline().stopped(copy.now(), node, present);
   }
 
   /** Hears that the stack has been judged, so that the next fault begins another check. */

@@ -2,12 +2,11 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.recovery.GracefulStops;
 import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.traffic.Traffic;
-import dev.ordeal.nemesis.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** Sends repeated requests during each fault, and adds their outcomes to the evidence. */
 final class FaultTraffic {
@@ -23,10 +22,13 @@ final class FaultTraffic {
   private static final long CALM_NANOS = 2 * SECOND;
   private static final long LONGEST_WAIT_FOR_CALM_NANOS = 30 * SECOND;
 
-  private final Scheduler scheduler;
+  private final RunningCopy copy;
   private final TrafficSource source;
   private final RecoveryEvidence evidence;
-  private boolean isStale;
+  private final Optional<ItemClients> items;
+
+  /** The traffic whose requests have stopped working. */
+  private Optional<Traffic> stale = Optional.empty();
 
   /** Whether requests were being sent when the latest fault of the present check began. */
   private boolean isMeasuring;
@@ -34,54 +36,46 @@ final class FaultTraffic {
   /** Whether the present check has had a graceful stop. */
   private boolean hasStoppedAny;
 
-  FaultTraffic(Scheduler scheduler, TrafficSource source, RecoveryEvidence evidence) {
-    this.scheduler = scheduler;
+  FaultTraffic(
+      RunningCopy copy,
+      TrafficSource source,
+      RecoveryEvidence evidence,
+      Optional<ItemClients> items) {
+    this.copy = copy;
     this.source = source;
     this.evidence = evidence;
+    this.items = items;
   }
 
-  boolean isSending() {
-    return source.sending().isPresent();
+  boolean reaches(String service) {
+    return source.sending().filter(each -> each.reaches(service)).isPresent();
   }
 
-  /** Readies the traffic for a fault, with new requests if the old ones have stopped working. */
-  void prepare(Runnable then) {
-    Runnable ready =
-        () -> {
-          measure();
-          then.run();
-        };
-    if (isStale) {
-      isStale = false;
-      source.renew(ready);
-    } else {
-      ready.run();
+  /**
+   * Raises the traffic to its full rate for a fault, with new requests if the old ones have stopped
+   * working.
+   */
+  void prepare() {
+    if (stale.isPresent() && stale.equals(source.sending())) {
+      // The write of an item would be taken for a request of the tests, and be repeated.
+      items.ifPresent(ItemClients::stop);
+      source.renew();
+      items.ifPresent(ItemClients::start);
     }
-  }
-
-  /** Raises the traffic to its full rate, and begins to count failed requests. */
-  private void measure() {
-    isMeasuring = isSending();
-    fullUntil(Long.MAX_VALUE);
+    isMeasuring = source.sending().isPresent();
+    source.sending().ifPresent(each -> each.fullUntil(Long.MAX_VALUE));
   }
 
   /** Ends the traffic for good, since it would disturb what follows. */
   void stop() {
-    isStale = false;
     source.stop();
   }
 
-  private void fullUntil(long nanos) {
-    source.sending().ifPresent(each -> each.fullUntil(nanos));
-  }
-
-  /** Fills the stack's pools, and then injects a fault. */
-  void surge(Runnable inject) {
-    if (isSending()) {
+  /** Fills the stack's pools, since a fault is about to strike. */
+  void surge() {
+    if (source.sending().isPresent()) {
       source.sending().ifPresent(Traffic::surge);
-      scheduler.schedule(scheduler.now() + SURGE_LEAD_NANOS, inject);
-    } else {
-      inject.run();
+      copy.sleepUntil(copy.now() + SURGE_LEAD_NANOS);
     }
   }
 
@@ -90,52 +84,39 @@ final class FaultTraffic {
    * errors are expected. Otherwise it first waits, as a rolling deployment does, until the replica
    * that was stopped before serves again.
    */
-  void meetStop(String service, Runnable stop) {
+  void meetStop(String service) {
     Optional<Traffic> served = source.sending().filter(each -> each.isServedBy(service));
     if (served.isEmpty()) {
-      surge(stop);
+      surge();
       return;
     }
     Traffic traffic = served.get();
-    long earliest = scheduler.now() + (hasStoppedAny ? CALM_NANOS : 0);
+    long earliest = copy.now() + (hasStoppedAny ? CALM_NANOS : 0);
     hasStoppedAny = true;
     BooleanSupplier isCalm =
-        () -> scheduler.now() >= earliest && traffic.isCalmSince(scheduler.now() - CALM_NANOS);
-    Polling.await(
-        scheduler,
-        isCalm,
-        scheduler.now() + LONGEST_WAIT_FOR_CALM_NANOS,
-        () -> {
-          boolean counts = isCalm.getAsBoolean();
-          Polling.await(
-              scheduler,
-              traffic.sendTo(service),
-              scheduler.now() + SECOND,
-              () -> {
-                GracefulStops stops = evidence.stops();
-                if (counts) {
-                  traffic.followUnderWay(
-                      service, ended -> stops.servedRequestEnded(ended.nanos(), ended.error()));
-                }
-                stop.run();
-              });
-        });
+        () -> copy.now() >= earliest && traffic.isCalmSince(copy.now() - CALM_NANOS);
+    copy.poll(isCalm, copy.now() + LONGEST_WAIT_FOR_CALM_NANOS);
+    boolean counts = isCalm.getAsBoolean();
+    copy.poll(traffic.sendTo(service), copy.now() + SECOND);
+    GracefulStops stops = evidence.stops();
+    if (counts) {
+      traffic.followUnderWay(
+          service, ended -> stops.servedRequestEnded(ended.nanos(), ended.error()));
+    }
   }
 
   /**
    * Puts the next run of the tests off while their requests hang, for at most a minute and until a
    * given time. It would hang too, and keep the other copies from running theirs.
    */
-  void awaitAnswers(long untilNanos, Runnable then) {
-    Polling.await(
-        scheduler,
+  void awaitAnswers(long untilNanos) {
+    copy.poll(
         () -> source.sending().filter(Traffic::isHanging).isEmpty(),
-        Math.min(scheduler.now() + LONGEST_DELAY_NANOS, untilNanos),
-        then);
+        Math.min(copy.now() + LONGEST_DELAY_NANOS, untilNanos));
   }
 
   void faultsEnded(long nanos) {
-    fullUntil(nanos + FULL_AFTER_FAULT_NANOS);
+    source.sending().ifPresent(each -> each.fullUntil(nanos + FULL_AFTER_FAULT_NANOS));
   }
 
   /**
@@ -143,49 +124,19 @@ final class FaultTraffic {
    *
    * @param endedNanos when the last fault ended
    */
-  void judge(
-      RecoveryResult result, long endedNanos, Duration limit, Consumer<RecoveryResult> then) {
+  void examine(RecoveryResult result, long endedNanos, Duration limit) {
     boolean isPass = result.outcome().isPass();
-    hasStoppedAny = false;
-    if (source.harm().isPresent()) {
-      giveUp(then);
-      return;
-    }
     Optional<Long> recoveredNanos =
         Optional.of(endedNanos + result.millis() * 1_000_000).filter(any -> isPass);
-    source
-        .sending()
-        .filter(any -> isMeasuring)
-        .map(each -> each.takeSamples(recoveredNanos))
-        .ifPresent(
-            seen -> {
-              isStale = seen.isAnyStale();
-              evidence.requestsSaw(seen.outcomes(), isStale);
-            });
+    Optional<Traffic.Seen> seen =
+        source.sending().filter(any -> isMeasuring).map(each -> each.takeSamples(recoveredNanos));
+    seen.ifPresent(evidence::add);
+    stale = source.sending().filter(any -> seen.filter(Traffic.Seen::isAnyStale).isPresent());
     isMeasuring = false;
-    if (!isPass) {
-      then.accept(result);
-      return;
+    hasStoppedAny = false;
+    if (isPass && source.harm().isEmpty()) {
+      evidence.lostReads(source.findLostReads(limit));
     }
-    Optional<Traffic> before = source.sending();
-    source.findLostReads(
-        limit,
-        lost -> {
-          // A loss that was seen must be reported. The copy's next check then gives up.
-          if (lost.isEmpty() && source.harm().isPresent()) {
-            giveUp(then);
-            return;
-          }
-          isStale &= source.sending().equals(before);
-          evidence.lostReads(lost);
-          then.accept(result);
-        });
-  }
-
-  private void giveUp(Consumer<RecoveryResult> then) {
-    String why = source.harm().orElseThrow();
-    source.stop();
-    isMeasuring = false;
-    then.accept(RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, why));
+    source.harm().ifPresent(evidence::trafficHarmed);
   }
 }

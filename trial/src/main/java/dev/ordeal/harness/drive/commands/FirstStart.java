@@ -4,12 +4,12 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.InterruptedStart;
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Coordinator;
-import dev.ordeal.harness.recovery.FirstStartFailure;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.nemesis.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class FirstStart {
   /** A service that polls never falls quiet, and is followed for this many times as long. */
   private static final int LONGEST_WATCH = 4;
 
-  private final Scheduler scheduler;
+  private final RunningCopy copy;
   private final WalkStep.InterruptStart step;
   private final InterruptedStart start;
   private final Duration limit;
@@ -50,19 +50,18 @@ final class FirstStart {
    * @param limit how long the services and jobs may take to start, beyond twice their usual time
    */
   FirstStart(
-      Scheduler scheduler,
+      RunningCopy copy,
       WalkStep.InterruptStart step,
-      InterruptedStart start,
       Duration limit,
       Coordinator coordinator,
       RecoveryEvidence evidence) {
-    this.scheduler = scheduler;
+    this.copy = copy;
     this.step = step;
-    this.start = start;
+    start = copy.containers().interruptStart(step.service(), step.call());
     this.limit = limit;
     this.coordinator = coordinator;
     this.evidence = evidence;
-    beganNanos = scheduler.now();
+    beganNanos = copy.now();
     quietNanos =
         coordinator
             .firstBaseline()
@@ -71,37 +70,35 @@ final class FirstStart {
   }
 
   /**
-   * Starts the services, and calls back once the tests can begin.
+   * Starts the services, and waits until the tests can begin. Returns a result instead if the
+   * services do not all start.
    *
    * @param killed hears of the kill
-   * @param failed hears the result instead, if the services do not all start
    */
-  void startServices(Consumer<String> killed, Runnable then, Consumer<RecoveryResult> failed) {
-    InterruptedStart.State state = start.advance();
-    long now = scheduler.now();
-    if (start.killedAtNanos().isPresent() && !isKillTold) {
-      isKillTold = true;
-      String words =
-          "%s is killed at call %s, and starts again".formatted(step.service(), step.call());
-      evidence.timeline().add(start.killedAtNanos().get(), words);
-      killed.accept(words);
-    }
-    if (state instanceof InterruptedStart.Failed failure) {
-      failed.accept(failure(failure.words()));
-      return;
-    }
-    if (state instanceof InterruptedStart.Waiting waiting) {
-      if (now - start.killedAtNanos().orElse(beganNanos) > limit.toNanos() + 2 * quietNanos) {
-        failed.accept(failure(waiting.words()));
-        return;
+  Optional<RecoveryResult> startServices(Consumer<String> killed) {
+    while (true) {
+      InterruptedStart.State state = start.advance();
+      long now = copy.now();
+      if (start.killedAtNanos().isPresent() && !isKillTold) {
+        isKillTold = true;
+        String words =
+            "%s is killed at call %s, and starts again".formatted(step.service(), step.call());
+        evidence.timeline().add(start.killedAtNanos().get(), words);
+        killed.accept(words);
       }
-      suspectIfLong(waiting.words());
-    } else if (isKillTold || hasFinishedItsCalls(now)) {
-      start.disarm();
-      then.run();
-      return;
+      if (state instanceof InterruptedStart.Failed failure) {
+        return Optional.of(failure(failure.words()));
+      } else if (state instanceof InterruptedStart.Waiting waiting) {
+        if (now - start.killedAtNanos().orElse(beganNanos) > limit.toNanos() + 2 * quietNanos) {
+          return Optional.of(failure(waiting.words()));
+        }
+        suspectIfLong(waiting.words());
+      } else if (isKillTold || hasFinishedItsCalls(now)) {
+        start.disarm();
+        return Optional.empty();
+      }
+      copy.sleepUntil(now + POLL_NANOS);
     }
-    scheduler.schedule(now + POLL_NANOS, () -> startServices(killed, then, failed));
   }
 
   private boolean hasFinishedItsCalls(long now) {
@@ -127,12 +124,12 @@ final class FirstStart {
     long nanos = sinceKill();
     if (!isSuspected && nanos > Baseline.SLACK.toNanos() + quietNanos) {
       isSuspected = true;
-      coordinator.suspected(List.of(symptom(problem)));
+      coordinator.tell(new CopyEvent.Suspected(List.of(symptom(problem))));
     }
   }
 
   private long sinceKill() {
-    return start.killedAtNanos().map(killed -> scheduler.now() - killed).orElse(0L);
+    return start.killedAtNanos().map(killed -> copy.now() - killed).orElse(0L);
   }
 
   private String symptom(String problem) {
@@ -141,7 +138,7 @@ final class FirstStart {
   }
 
   /** Returns the result that ends the trial, unless the kill has happened and the tests pass. */
-  Optional<RecoveryResult> judge(RecoveryResult ofTests) {
+  Optional<RecoveryResult> resultAfter(RecoveryResult ofTests) {
     if (!ofTests.outcome().isPass()) {
       return Optional.of(
           failure(
@@ -165,8 +162,8 @@ final class FirstStart {
           Outcome.UNUSABLE_TESTS,
           "The stack did not start, although nothing was killed: " + problem + ".");
     }
-    evidence.failedFirstStart(
-        new FirstStartFailure(step, start.killedAtNanos().orElseThrow(), problem));
+    evidence.add(
+        new RecoveryEvidence.FailedStart(step, start.killedAtNanos().orElseThrow(), problem));
     return RecoveryResult.ofFirstStart(step.service(), sinceKill() / 1_000_000, symptom(problem));
   }
 }

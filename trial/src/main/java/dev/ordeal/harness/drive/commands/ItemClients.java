@@ -1,10 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.recovery.GracefulStops;
 import dev.ordeal.harness.recovery.ItemLedger;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
@@ -25,13 +22,13 @@ final class ItemClients {
   private static final long QUICK_PAUSE = SECOND / 5;
   private static final long SLOW_PAUSE = 5 * SECOND;
 
-  private final RunningTrial trial;
+  private final RunningCopy copy;
   private final CommandHistory history;
   private final PlacedCheck write;
   private final PlacedCheck lookUp;
   private final boolean isList;
   private final Settings settings;
-  private final GracefulStops stops;
+  private final RecoveryEvidence evidence;
   private ItemLedger ledger = new ItemLedger();
   private int nextId = ItemLedger.FIRST_ID;
   private int usualMentions;
@@ -48,105 +45,81 @@ final class ItemClients {
   private long lastMissedNanos;
   private long writeNanos;
 
-  /** What follows once all clients have stopped; empty while they are to go on. */
-  private Optional<Runnable> afterWrites = Optional.empty();
+  private boolean isStopping;
 
   ItemClients(
-      RunningTrial trial,
+      RunningCopy copy,
       CommandHistory history,
       TestSuite.Items items,
       Settings settings,
-      GracefulStops stops) {
-    this.stops = stops;
-    this.trial = trial;
+      RecoveryEvidence evidence) {
+    this.evidence = evidence;
+    this.copy = copy;
     this.history = history;
     this.settings = settings;
-    write = PlacedCheck.of(trial, items.write()).get(0);
-    lookUp = PlacedCheck.of(trial, items.lookUp()).get(0);
+    write = PlacedCheck.of(copy, items.write()).get(0);
+    lookUp = PlacedCheck.of(copy, items.lookUp()).get(0);
     isList = items.isList();
-  }
-
-  ItemLedger.Wrong wrong() {
-    return ledger.wrong().orElseThrow();
   }
 
   int newId() {
     return nextId++;
   }
 
-  private long now() {
-    return trial.scheduler().now();
-  }
-
   private void after(long nanos, Runnable then) {
-    trial.scheduler().schedule(now() + nanos, then);
+    copy.scheduler().schedule(copy.now() + nanos, then);
   }
 
   /**
-   * Tries the commands on one item, and learns how often a list names it. Tells why they cannot
+   * Tries the commands on one item, and learns how often a list names it. Says why they cannot
    * judge, if so.
    */
-  void learn(Consumer<Optional<String>> then) {
+  Optional<String> learn() {
+    String name = isList ? "list" : "read";
     int id = newId();
     ledger.written(id);
-    look(
-        List.of(id),
-        () -> {
-          if (ledger.mentions() > 0) {
-            then.accept(
-                Optional.of(
-                    "The command %s finds the item %s, which was never written: it must show only finished items."
-                        .formatted(lookUpName(), id)));
-          } else {
-            write(id, error -> learnFrom(id, error, then));
-          }
-        });
+    look(List.of(id));
+    if (ledger.mentions() > 0) {
+      return Optional.of(
+          "The command %s finds the item %s, which was never written: it must show only finished items."
+              .formatted(name, id));
+    }
+    Optional<String> error = copy.await(then -> write(id, then));
+    if (error.isPresent()) {
+      return Optional.of("The command write fails without any fault: " + error.get() + ".");
+    }
+    long from = copy.now();
+    awaitItems(settings.get(CommandWorkload.RECOVERY_LIMIT));
+    itemNanos = Math.max(0, lastMissedNanos - from);
+    usualMentions = ledger.mentions();
+    String advice =
+        ledger
+            .lookUpError()
+            .orElse(
+                "write must hand in $ID, in single quotes for your shell, and "
+                    + name
+                    + " must show it");
+    return Optional.of(
+            "The command %s never shows the accepted item %s: %s.".formatted(name, id, advice))
+        .filter(any -> usualMentions == 0);
   }
 
-  private void learnFrom(int id, Optional<String> writeError, Consumer<Optional<String>> then) {
-    if (writeError.isPresent()) {
-      then.accept(
-          writeError.map(error -> "The command write fails without any fault: " + error + "."));
+  /** Starts the clients unless they are writing, and waits until work is under way. */
+  void start() {
+    if (writing > 0) {
       return;
     }
-    long from = now();
-    awaitItems(
-        from,
-        settings.get(CommandWorkload.RECOVERY_LIMIT),
-        () -> {
-          itemNanos = Math.max(0, lastMissedNanos - from);
-          usualMentions = ledger.mentions();
-          String advice =
-              ledger
-                  .lookUpError()
-                  .orElse(
-                      "write must hand in $ID, in single quotes for your shell, and "
-                          + lookUpName()
-                          + " must show it");
-          then.accept(
-              usualMentions > 0
-                  ? Optional.empty()
-                  : Optional.of(
-                      "The command %s never shows the accepted item %s: %s."
-                          .formatted(lookUpName(), id, advice)));
-        });
-  }
-
-  private String lookUpName() {
-    return isList ? "list" : "read";
-  }
-
-  /** Starts the clients, and calls back once work is under way. */
-  void start(Runnable then) {
     ledger = new ItemLedger();
-    afterWrites = Optional.empty();
+    isStopping = false;
     leastItems = 0;
     writing = CLIENTS;
-    hurryUntilNanos = now() + 2 * BURST;
+    hurryUntilNanos = copy.now() + 2 * BURST;
     for (int client = 0; client < CLIENTS; client++) {
-      after(client * Math.min(BURST, writeNanos + QUICK_PAUSE) / CLIENTS, () -> keepWriting(now()));
+      after(
+          client * Math.min(BURST, writeNanos + QUICK_PAUSE) / CLIENTS,
+          () -> keepWriting(copy.now()));
     }
-    after(BURST, then);
+    copy.sleepUntil(copy.now() + BURST);
   }
 
   /** Makes the clients hurry, and not stop, until they have written this many items. */
@@ -156,14 +129,13 @@ final class ItemClients {
 
   private void keepWriting(long lastNanos) {
     boolean needsMore = ledger.size() < leastItems;
-    if (afterWrites.isPresent() && !needsMore) {
-      if (--writing == 0) {
-        afterWrites.get().run();
-      }
+    if (isStopping && !needsMore) {
+      writing--;
     } else if (needsMore
-        || now() < Math.max(hurryUntilNanos, trial.nemesis().changedAtNanos() + BURST)
-        || now() - lastNanos >= Math.max(SLOW_PAUSE, 4L * CLIENTS * itemNanos)) {
-      write(newId(), error -> after(Math.max(QUICK_PAUSE, itemNanos), () -> keepWriting(now())));
+        || copy.now() < Math.max(hurryUntilNanos, copy.faults().changedAtNanos() + BURST)
+        || copy.now() - lastNanos >= Math.max(SLOW_PAUSE, 4L * CLIENTS * itemNanos)) {
+      write(
+          newId(), error -> after(Math.max(QUICK_PAUSE, itemNanos), () -> keepWriting(copy.now())));
     } else {
       after(QUICK_PAUSE, () -> keepWriting(lastNanos));
     }
@@ -171,27 +143,25 @@ final class ItemClients {
 
   private void write(int id, Consumer<Optional<String>> then) {
     ledger.written(id);
-    long began = now();
+    long began = copy.now();
     Consumer<Optional<String>> record = history.beginWrite(id, write.name());
     write.run(
         OptionalInt.of(id),
         COMMAND_LIMIT,
         ended -> {
           if (ended.problem().isEmpty()) {
-            ledger.accepted(id, now());
-            writeNanos = now() - began;
+            ledger.accepted(id, copy.now());
+            writeNanos = copy.now() - began;
           }
-          stops.requestEnded(began, write::runsOn, ended.error());
+          evidence.commandEnded(began, write::runsOn, ended.error());
           record.andThen(then).accept(ended.error());
         });
   }
 
-  /** Stops the clients. */
-  void stop(Runnable then) {
-    afterWrites = Optional.of(then);
-    if (writing == 0) {
-      then.run();
-    }
+  /** Stops the clients, and waits for their last writes. */
+  void stop() {
+    isStopping = true;
+    copy.awaitTask(() -> writing == 0);
   }
 
   /** Forgets the items so far, while no client writes. */
@@ -200,88 +170,58 @@ final class ItemClients {
   }
 
   /** Hands in one item, and gives it a few times as long as the first one took. */
-  void writeOne(Runnable then) {
-    write(newId(), error -> awaitItems(now(), Duration.ofNanos(BURST + 3 * itemNanos), then));
+  void writeOne() {
+    copy.<Optional<String>>await(then -> write(newId(), then));
+    awaitItems(Duration.ofNanos(BURST + 3 * itemNanos));
   }
 
   /**
-   * Stops the clients, and adds the fate of their items to a result that has passed.
+   * Stops the clients, and finds what became of their items.
    *
    * @param limit how long an item may take
    */
-  void judge(RecoveryResult passed, Duration limit, Consumer<RecoveryResult> then) {
-    stop(
-        () -> {
-          long from = now();
-          awaitItems(from, limit, () -> then.accept(judged(passed, now() - from)));
-        });
-  }
-
-  private RecoveryResult judged(RecoveryResult passed, long waitedNanos) {
-    RecoveryResult result =
-        ledger.judge(
-            passed,
-            settings.get(CommandWorkload.DOUBLES)
-                ? OptionalInt.empty()
-                : OptionalInt.of(usualMentions),
-            waitedNanos);
-    return ledger
-        .lookUpError()
-        .filter(error -> result.outcome().isPass())
-        .map(
-            error ->
-                passed.withItems(
-                    Outcome.UNCLEAR,
-                    "The command %s cannot show what became of the items: %s."
-                        .formatted(lookUpName(), error),
-                    0,
-                    0))
-        .orElse(result);
+  ItemLedger.Count count(Duration limit) {
+    stop();
+    long from = copy.now();
+    awaitItems(limit);
+    return ledger.count(
+        settings.get(CommandWorkload.DOUBLES) ? OptionalInt.empty() : OptionalInt.of(usualMentions),
+        copy.now() - from);
   }
 
   /** A slow worker has lost nothing, so the limit counts from the last item that has turned up. */
-  private void awaitItems(long progressNanos, Duration limit, Runnable then) {
-    List<Integer> missing = ledger.missing();
-    look(
-        missing,
-        () -> {
-          long since = ledger.missing().size() < missing.size() ? now() : progressNanos;
-          long left = since + limit.toNanos() - now();
-          if (ledger.missing().isEmpty() || left <= 0) {
-            then.run();
-          } else {
-            lastMissedNanos = now();
-            after(
-                Math.min(
-                    left,
-                    Math.max(usualMentions == 0 ? QUICK_PAUSE : 2 * SECOND, (now() - since) / 2)),
-                () -> awaitItems(since, limit, then));
-          }
-        });
+  private void awaitItems(Duration limit) {
+    for (long since = copy.now(); ; ) {
+      List<Integer> missing = ledger.missing();
+      look(missing);
+      long now = copy.now();
+      since = ledger.missing().size() < missing.size() ? now : since;
+      long left = since + limit.toNanos() - now;
+      if (ledger.missing().isEmpty() || left <= 0) {
+        return;
+      }
+      lastMissedNanos = now;
+      copy.sleepUntil(
+          now
+              + Math.min(
+                  left,
+                  Math.max(usualMentions == 0 ? QUICK_PAUSE : 2 * SECOND, (now - since) / 2)));
+    }
   }
 
-  private void look(List<Integer> ids, Runnable then) {
+  private void look(List<Integer> ids) {
     if (isList) {
-      lookUp.run(
-          OptionalInt.empty(),
-          COMMAND_LIMIT,
-          ended -> {
-            ledger.lookedUp(ids, ended.error());
-            ledger.listed(ended.problem().isEmpty() ? ended.output() : "");
-            then.run();
-          });
-    } else if (!ids.isEmpty()) {
-      int id = ids.get(0);
-      lookUp.run(
-          OptionalInt.of(id),
-          COMMAND_LIMIT,
-          ended -> {
-            ledger.lookedUp(List.of(id), ended.error().filter(any -> ended.wasCutOff()));
-            ledger.listed(ended.problem().isEmpty() ? Integer.toString(id) : "");
-            look(ids.subList(1, ids.size()), then);
-          });
-    } else {
-      then.run();
+      PlacedCheck.Ended ended =
+          copy.await(then -> lookUp.run(OptionalInt.empty(), COMMAND_LIMIT, then));
+      ledger.lookedUp(ids, ended.error());
+      ledger.listed(ended.problem().isEmpty() ? ended.output() : "");
+      return;
+    }
+    for (int id : ids) {
+      PlacedCheck.Ended ended =
+          copy.await(then -> lookUp.run(OptionalInt.of(id), COMMAND_LIMIT, then));
+      ledger.lookedUp(List.of(id), ended.error().filter(any -> ended.wasCutOff()));
+      ledger.listed(ended.problem().isEmpty() ? Integer.toString(id) : "");
     }
   }
 }

@@ -33,6 +33,11 @@ final class NetworkWatch {
     return services.stream().anyMatch(each -> ConnectionChange.hasMovedOn(before, now, each));
   }
 
+  /** Returns whether a service had a connection to another before the faults. */
+  boolean showsCalls(String client, String server) {
+    return !client.equals(server) && ConnectionChange.calls(before, client, server);
+  }
+
   void stillFails(long nanos) {
     if (earlier.isEmpty() && !isOver) {
       earlier = Optional.of(new Look(look(), nanos));

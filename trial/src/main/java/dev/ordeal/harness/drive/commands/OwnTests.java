@@ -40,7 +40,7 @@ public interface OwnTests extends StepRunner {
       case CLIENTS -> Optional.empty();
       case TEST_COMMANDS ->
           Optional.of(new TestCommands((Containers) deployment, settings, plan.seed()));
-      case TESTS -> TestSuite.of(plan.target()).map(suite -> new RecoveryCheck(suite, settings));
+      case TESTS -> TestSuite.of(plan.target()).map(suite -> new CheckedTrial(suite, settings));
     };
   }
 

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.ErrorLines;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.report.secret.Secrets;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /** A check in one container, or on the host. */
 record PlacedCheck(
-    RunningTrial trial,
+    RunningCopy copy,
     String name,
     Optional<Containers.Container> container,
     TestSuite.Check check) {
@@ -45,14 +45,14 @@ record PlacedCheck(
   }
 
   /** Returns the check for each replica of its service. */
-  static List<PlacedCheck> of(RunningTrial trial, TestSuite.Check check) {
+  static List<PlacedCheck> of(RunningCopy copy, TestSuite.Check check) {
     if (!(check instanceof TestSuite.InService in)) {
-      return List.of(new PlacedCheck(trial, "host", Optional.empty(), check));
+      return List.of(new PlacedCheck(copy, "host", Optional.empty(), check));
     }
-    return new NamedContainers((Containers) trial.deployment())
+    return new NamedContainers(copy.containers())
         .byName().entrySet().stream()
             .filter(each -> each.getValue().service().equals(in.service()))
-            .map(each -> new PlacedCheck(trial, each.getKey(), Optional.of(each.getValue()), check))
+            .map(each -> new PlacedCheck(copy, each.getKey(), Optional.of(each.getValue()), check))
             .toList();
   }
 
@@ -72,7 +72,7 @@ record PlacedCheck(
                       + open.ports().stream()
                           .map(String::valueOf)
                           .collect(Collectors.joining(" or ")));
-      trial.scheduler().execute(() -> then.accept(new Ended("", problem, /* wasCutOff= */ false)));
+      copy.scheduler().execute(() -> then.accept(new Ended("", problem, /* wasCutOff= */ false)));
       return;
     }
     List<String> words =
@@ -83,15 +83,13 @@ record PlacedCheck(
     id.ifPresent(
         number -> words.add("export ID=" + number + "; " + words.remove(words.size() - 1)));
     await(
-        container.isPresent()
-            ? container.get().run(words)
-            : ((Containers) trial.deployment()).runOnHost(words),
+        container.isPresent() ? container.get().run(words) : copy.containers().runOnHost(words),
         limit,
         then);
   }
 
   private void await(Containers.Execution execution, Duration limit, Consumer<Ended> then) {
-    Scheduler scheduler = trial.scheduler();
+    Scheduler scheduler = copy.scheduler();
     String subject = "the command " + (container.isPresent() ? "in " + name : "on the host") + " ";
     AtomicBoolean isKilled = new AtomicBoolean();
     // A command in a paused container does not end when it is killed, so the timer ends the run.

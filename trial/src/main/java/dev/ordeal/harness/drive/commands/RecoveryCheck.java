@@ -1,30 +1,28 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.recovery.BrokenCall;
+import dev.ordeal.harness.drive.Recorder;
 import dev.ordeal.harness.recovery.ControlRule;
+import dev.ordeal.harness.recovery.Coordinator;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.Patience;
-import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryRule;
 import dev.ordeal.harness.recovery.Rule;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.SetupRule;
 import dev.ordeal.harness.recovery.StartRule;
-import dev.ordeal.harness.recovery.TrafficNote;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -32,242 +30,233 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Runs a stack's ordinary tests and restarts its services, as the {@link Rule}s of recovery ask.
+ * Runs the ordinary tests of one copy of a stack and restarts its services, as the {@link Rule}s of
+ * recovery ask. It gathers the evidence of each check, and has the {@link OutcomeRule} judge it.
+ * Its methods block, and must be called within {@link #survives}.
  */
-final class RecoveryCheck implements OwnTests, RuleFollower.Check {
-  private static final long GLANCE_NANOS = 200_000_000L;
+final class RecoveryCheck {
+  /** How long a stack gets to work off what the traffic has queued. */
+  private static final Duration BACKLOG = Duration.ofMinutes(1);
 
+  private final RunningCopy copy;
   private final TestSuite suite;
   private final Settings settings;
-  private RunningTrial trial;
-  private Driving driver;
-  private CommandHistory history;
-  private TestRuns runs;
-  private RecoveryEvidence evidence;
-  private Optional<ItemClients> items;
+  private final Coordinator coordinator;
+  private final CommandHistory history;
+  private final RecoveryEvidence evidence;
+  private final Optional<ItemClients> items;
+  private final TestRuns runs;
+  private final TrafficSource source;
+  private final FaultTraffic traffic;
+  private final FaultMoments moments;
+  private final EgressCheck egress;
   private Optional<CallSteps> calls = Optional.empty();
-  private TrafficMode mode;
-  private TrafficSource source;
-  private FaultTraffic traffic;
-  private FaultMoments moments;
-  private EgressCheck egress;
 
   /** Present from the beginning of an interrupted start until the tests have passed. */
   private Optional<FirstStart> firstStart = Optional.empty();
 
-  private RecoveryListener listener;
-  private long lateNanos;
-
   /** When the tests first passed. An interrupted start counts as a fault until then. */
   private long readyNanos;
 
+  private long lateNanos;
   private boolean isOver;
 
-  /** Whether the tests passed at the end of the last recovery, if only after a restart. */
-  private boolean mayGoOn;
-
-  /** Since when the stack is known to work, and the steps that were taken until then. */
-  private long soundNanos;
-
-  private int soundSteps;
-  private int soundFaults;
-  private final List<Observation> runsInFaults = new ArrayList<>();
-  private boolean passedInFault;
-
-  /** The result of the last step that checked the stack. */
+  /** The result of the last step that checked the stack, or of a first look that has failed. */
   private Optional<RecoveryResult> checked = Optional.empty();
 
-  /** What a first look has seen. The trial goes on after it, but can no longer pass. */
-  private Optional<RecoveryResult> suspicion = Optional.empty();
-
-  RecoveryCheck(TestSuite suite, Settings settings) {
+  RecoveryCheck(
+      RunningCopy copy,
+      Recorder recorder,
+      TestSuite suite,
+      Settings settings,
+      Coordinator coordinator,
+      boolean interruptsStart) {
+    this.copy = copy;
     this.suite = suite;
     this.settings = settings;
-  }
-
-  private long now() {
-    return trial.scheduler().now();
-  }
-
-  @Override
-  public void begin(RunningTrial trial, Optional<Walk> walk, Driving driver) {
-    this.trial = trial;
-    this.driver = driver;
-    history = new CommandHistory(trial.recorder());
-    listener = walk.orElse(null) instanceof RecoveryListener own ? own : RecoveryListener.NONE;
-    evidence = new RecoveryEvidence(trial, settings);
+    this.coordinator = coordinator;
+    history = new CommandHistory(recorder);
+    evidence = new RecoveryEvidence(copy, settings);
     items =
-        suite
-            .items()
-            .map(commands -> new ItemClients(trial, history, commands, settings, evidence.stops()));
-    if (!listener.equals(RecoveryListener.NONE)) {
-      endIfUnwanted();
-    }
-    runs = new TestRuns(trial, suite, settings, history, items, listener);
-    boolean interruptsStart = walk.filter(Walk::interruptsStart).isPresent();
+        suite.items().map(commands -> new ItemClients(copy, history, commands, settings, evidence));
+    runs = new TestRuns(copy, suite, settings, history, items, coordinator);
     // Items that are handed in all the time are traffic enough, and health checks send no request.
-    mode =
+    TrafficMode mode =
         interruptsStart || suite.onlyWrites() || suite.isOfHealth()
             ? TrafficMode.OFF
             : settings.get(CommandWorkload.TRAFFIC);
-    source = new TrafficSource(trial, mode, runs, listener.coordinator());
-    traffic = new FaultTraffic(trial.scheduler(), source, evidence);
-    moments = new FaultMoments(trial, evidence, traffic, runs, this::ranInFault);
-    egress = new EgressCheck(trial, source.recorder());
-    if (interruptsStart) {
-      driver.beginFaults(walk);
-      return;
+    source = new TrafficSource(copy, mode, runs, coordinator);
+    traffic = new FaultTraffic(copy, source, evidence, items);
+    moments = new FaultMoments(copy, suite, mode, evidence, traffic, runs, coordinator);
+    egress = new EgressCheck(copy, source.recorder());
+    coordinator.began(copy, this::endEarly);
+  }
+
+  /** Does some of the check's work, and returns whether the trial goes on after it. */
+  boolean survives(Runnable work) {
+    try {
+      work.run();
+    } catch (NoVerdict e) {
+      record(judge(e.result()));
+    } catch (RunningCopy.Ended e) {
+      return false;
     }
-    start(
-        result -> {
-          if (result.outcome().isPass()) {
-            egress.started(
-                settings.get(CommandWorkload.TRAFFIC),
-                allowed -> {
-                  allow(allowed);
-                  beginTraffic(() -> started(() -> driver.beginFaults(walk)));
-                },
-                this::endUnfit);
-          } else {
-            end(result);
-          }
-        });
+    return !isOver;
+  }
+
+  FaultMoments moments() {
+    return moments;
+  }
+
+  /** Waits until the tests pass on the fresh copy, and begins its traffic. */
+  void start() {
+    RecoveryResult result = awaitFirstPasses();
+    if (!result.outcome().isPass()) {
+      throw new NoVerdict(result);
+    }
+    source.allow(egress.started(settings.get(CommandWorkload.TRAFFIC)), egress);
+    source.start();
+    started();
+  }
+
+  void interruptStart(WalkStep.InterruptStart step, Consumer<String> killed) {
+    Duration limit =
+        Collections.max(
+            List.of(settings.get(CommandWorkload.SETUP_LIMIT), copy.target().startLimit()));
+    FirstStart first = new FirstStart(copy, step, limit, coordinator, evidence);
+    firstStart = Optional.of(first);
+    first
+        .startServices(killed)
+        .or(() -> first.resultAfter(awaitFirstPasses()))
+        .ifPresentOrElse(result -> record(judge(result)), this::started);
   }
 
   /** Runs the set-up until it succeeds, and then the tests until they pass. */
-  private void start(Consumer<RecoveryResult> then) {
+  private RecoveryResult awaitFirstPasses() {
     Duration limit = settings.get(CommandWorkload.SETUP_LIMIT);
-    if (!runs.needsSetup()) {
-      follow(new StartRule(now(), limit), then);
-      return;
+    if (runs.needsSetup()) {
+      RecoveryResult result = follow(new SetupRule(copy.now(), limit), Urgency.USUAL);
+      runs.endSetup();
+      egress.endSetup();
+      if (!result.outcome().isPass()) {
+        return result;
+      }
     }
-    follow(
-        new SetupRule(now(), limit),
-        result -> {
-          runs.endSetup();
-          egress.endSetup();
-          if (result.outcome().isPass()) {
-            start(then);
-          } else {
-            then.accept(result);
-          }
-        });
+    return follow(new StartRule(copy.now(), limit), Urgency.USUAL);
   }
 
-  private void allow(TrafficMode allowed) {
-    runs.resender().setMode(allowed);
-    if (allowed.repeatsRequests()) {
-      egress.watchReads(
-          runs.tests()::isRunning,
-          to -> {
-            traffic.stop();
-            runs.resender().setMode(TrafficMode.TESTS);
-            listener
-                .coordinator()
-                .sends(
-                    TrafficNote.ofTests(
-                        "their repeated reads may have caused the connections from " + to.words()));
-          });
-    }
-  }
-
-  private void beginTraffic(Runnable then) {
-    if (!listener.wantsTraffic()) {
-      source.skip();
-    }
-    long beganNanos = now();
-    source.begin(
-        beside -> {
-          beside.ifPresent(run -> runs.ranBesideTraffic(run, now() - beganNanos));
-          beside
-              .flatMap(Observation::testError)
-              .map(TrafficSource::failedBeside)
-              .ifPresentOrElse(this::endUnfit, then);
-        });
-  }
-
-  private void started(Runnable then) {
+  private void started() {
     runs.started();
-    readyNanos = now();
+    readyNanos = copy.now();
     if (firstStart.isEmpty()) {
-      soundNanos = now();
+      evidence.markSound();
       evidence.beforeFault();
     }
     firstStart = Optional.empty();
-    Runnable faults = () -> amidWrites(then);
-    items.ifPresentOrElse(
-        clients -> clients.learn(unfit -> unfit.ifPresentOrElse(this::endWithUnfitItems, faults)),
-        faults);
+    Optional<String> unfit = items.flatMap(ItemClients::learn);
+    if (unfit.isPresent()) {
+      egress.itemsFail();
+      throw NoVerdict.ofUnusableTests(unfit.get());
+    }
+    resumeWrites();
   }
 
-  @Override
-  public void interruptStart(WalkStep.InterruptStart step, Consumer<String> killed, Runnable then) {
-    FirstStart first =
-        new FirstStart(
-            trial.scheduler(),
-            step,
-            ((Containers) trial.deployment()).interruptStart(step.service(), step.call()),
-            Collections.max(
-                List.of(settings.get(CommandWorkload.SETUP_LIMIT), trial.target().startLimit())),
-            listener.coordinator(),
-            evidence);
-    firstStart = Optional.of(first);
-    first.startServices(
-        killed,
-        () -> start(result -> first.judge(result).ifPresentOrElse(this::end, () -> started(then))),
-        this::end);
+  /** Clients that kept writing would mix their calls with those of the tests. */
+  private void resumeWrites() {
+    items.filter(any -> calls.isEmpty()).ifPresent(ItemClients::start);
   }
 
-  @Override
-  public void take(WalkStep step, Runnable then) {
-    if (step instanceof WalkStep.RunSuite run) {
-      runs.run(
-          Urgency.HIGH,
-          done -> {
-            ranInFault(done);
-            if (run.waits()) {
-              lateNanos = done.waitedNanos();
-              then.run();
-            }
-          });
-      if (!run.waits()) {
-        then.run();
-      }
-    } else if (step instanceof WalkStep.WatchSuite watch) {
-      watch(watch, result -> goOn(result, Patience.FULL, then));
-    } else if (step instanceof WalkStep.LearnCalls) {
-      items.ifPresentOrElse(each -> each.stop(() -> learnCalls(then)), () -> learnCalls(then));
-    } else if (step instanceof WalkStep.BreakCall broken) {
-      CallSteps learned = calls.orElseThrow();
-      items.filter(any -> learned.unjudged().isEmpty()).ifPresent(ItemClients::forget);
-      learned.take(
-          broken, listener.patience() == Patience.FIRST_LOOK ? Duration.ZERO : limit(), then);
-    } else if (step instanceof WalkStep.AwaitSuite) {
-      Patience patience = listener.patience();
-      awaitRecovery(patience, result -> goOn(result, patience, then));
-    } else if (hasNewFaults()) {
-      awaitRecovery(Patience.FULL, result -> goOn(result, Patience.FULL, this::runWhileDown));
-    } else {
-      runWhileDown();
+  /** Hears of each step of the walk before it is taken. It does not block. */
+  void taking(WalkStep step) {
+    moments.taking(step);
+    if (!(step instanceof WalkStep.Wait)) {
+      lateNanos = 0;
     }
   }
 
-  private void learnCalls(Runnable then) {
-    traffic.stop();
-    calls = calls.or(() -> Optional.of(new CallSteps(trial.scheduler(), runs.recorder())));
-    calls
-        .get()
-        .learn(
-            map -> {
-              listener.learned(map);
-              then.run();
-            },
-            why -> end(RecoveryResult.of(RecoveryResult.Outcome.UNCLEAR, why)));
+  /** Begins a run of the tests, and calls back when the walk can go on. It does not block. */
+  void runInFault(WalkStep.RunSuite step, Runnable then) {
+    runs.begin(
+        Urgency.HIGH,
+        () -> {},
+        run -> {
+          moments.ranInFault(run);
+          if (step.waits()) {
+            lateNanos = run.waitedNanos();
+            then.run();
+          }
+        });
+    if (!step.waits()) {
+      then.run();
+    }
   }
 
-  @Override
-  public int brokenCalls() {
+  /** A fault must not last longer because the run in its middle has waited for its turn. */
+  long lateNanos() {
+    return lateNanos;
+  }
+
+  /** Takes any other step that runs the tests. */
+  void take(WalkStep step) {
+    Patience patience = coordinator.patience();
+    if (step instanceof WalkStep.WatchSuite watch) {
+      goOn(watch(watch, patience == Patience.BRIEF), Patience.FULL);
+    } else if (step instanceof WalkStep.LearnCalls) {
+      items.ifPresent(ItemClients::stop);
+      source.stop();
+      calls = calls.or(() -> Optional.of(new CallSteps(copy, runs.recorder())));
+      coordinator.tell(new CopyEvent.Learned(calls.get().learn()));
+    } else if (step instanceof WalkStep.BreakCall broken) {
+      items.filter(any -> brokenCall().isEmpty()).ifPresent(ItemClients::forget);
+      calls.orElseThrow().take(broken, patience == Patience.FIRST_LOOK ? Duration.ZERO : limit());
+    } else if (step instanceof WalkStep.AwaitSuite) {
+      goOn(awaitRecovery(patience), patience);
+    } else {
+      if (evidence.hasNewFaults()) {
+        goOn(awaitRecovery(Patience.FULL), Patience.FULL);
+      }
+      if (!isOver) {
+        source.stop();
+        record(judge(runs.runWhileDown()));
+      }
+    }
+  }
+
+  /** Decides the trial after its last step, and ends it. */
+  void conclude() {
+    if (evidence.hasNewFaults()) {
+      record(awaitRecovery(Patience.FULL));
+    } else {
+      record(
+          checked
+              .filter(any -> evidence.newSteps().isEmpty())
+              .orElseGet(() -> watch(WalkStep.WatchSuite.USUAL, /* isBrief= */ false)));
+    }
+  }
+
+  private void endEarly() {
+    record(
+        checked
+            .filter(
+                any ->
+                    !evidence.hasNewFaults()
+                        && evidence.runsInFaults().stream().allMatch(Observation::isGood))
+            .orElse(
+                RecoveryResult.of(
+                    Outcome.UNCLEAR,
+                    "The search no longer needed this copy, and ended it early.")));
+  }
+
+  int brokenCalls() {
     return calls.map(CallSteps::hits).orElse(0);
+  }
+
+  void discarded(DiscardedFiles files) {
+    evidence.discarded(files);
+  }
+
+  void stopTraffic() {
+    source.stop();
   }
 
   private Optional<CallBreaker> brokenCall() {
@@ -278,336 +267,167 @@ final class RecoveryCheck implements OwnTests, RuleFollower.Check {
     return settings.get(CommandWorkload.RECOVERY_LIMIT);
   }
 
-  @Override
-  public void taking(WalkStep step) {
-    if (!listener.wantsTraffic()) {
-      traffic.stop();
-    }
-    moments.taking(step);
-    if (!(step instanceof WalkStep.Wait)) {
-      lateNanos = 0;
-    }
-  }
-
-  /** A fault must not last longer because the run in its middle has waited for its turn. */
-  @Override
-  public long lateNanos() {
-    return lateNanos;
-  }
-
-  @Override
-  public void injecting(Runnable inject) {
-    moments.injecting(amidTests(), inject);
-  }
-
-  /** Where downtime is forbidden and no clients write, a run of the tests must meet the stop. */
-  @Override
-  public void stopping(String node, Runnable stop) {
-    if (items.isEmpty() && settings.get(CommandWorkload.NO_DOWNTIME) && runs.tests().isIdle()) {
-      evidence.aimedAtStop(runs.baseline().runNanos());
-      moments.stopping(node, FaultMoments.AmidTests.ALWAYS, stop);
-    } else {
-      moments.stopping(node, amidTests(), stop);
-    }
-  }
-
-  private FaultMoments.AmidTests amidTests() {
-    return mode != TrafficMode.OFF && items.isEmpty() && listener.wantsTraffic()
-        ? FaultMoments.AmidTests.WITHOUT_REQUESTS
-        : FaultMoments.AmidTests.NEVER;
-  }
-
-  @Override
-  public void stopped(String node) {
-    moments.stopped(node);
-  }
-
-  @Override
-  public void awaitChance(long untilNanos, Runnable then) {
-    traffic.awaitAnswers(untilNanos, then);
-  }
-
-  @Override
-  public void repairing(String service) {
-    moments.repairing(service);
-  }
-
-  @Override
-  public void discarded(DiscardedFiles files) {
-    evidence.discarded(files);
-  }
-
-  /** Clients that kept writing would mix their calls with those of the tests. */
-  private void amidWrites(Runnable then) {
-    items.filter(any -> calls.isEmpty()).ifPresentOrElse(clients -> clients.start(then), then);
-  }
-
-  private void awaitRecovery(Patience patience, Consumer<RecoveryResult> then) {
-    runs.tests()
-        .whenIdle(
-            () -> {
-              RecoveryRule rule = recovery(patience);
-              long endedNanos = trial.nemesis().changedAtNanos();
-              Consumer<RecoveryResult> rest =
-                  judged ->
-                      judgeItems(
-                          judged, patience, all -> traffic.judge(all, endedNanos, limit(), then));
-              follow(
-                  rule,
-                  patience == Patience.FIRST_LOOK ? Urgency.FOLLOWED : Urgency.HIGH,
-                  result -> judgeCall(rule, result, rest));
-            });
-  }
-
-  private void judgeCall(RecoveryRule rule, RecoveryResult result, Consumer<RecoveryResult> then) {
-    mayGoOn = rule.wasRepaired() || result.outcome().isPass();
-    brokenCall().ifPresentOrElse(call -> call.judge(result, rule, then), () -> then.accept(result));
-  }
-
   /** Items come first and alone, since the tests are not to blame for a backlog. */
-  private void watch(WalkStep.WatchSuite step, Consumer<RecoveryResult> then) {
-    Runnable ofTests = () -> follow(new ControlRule(runs.baseline(), step, now()), then);
-    if (items.isEmpty()) {
-      ofTests.run();
-      return;
+  private RecoveryResult watch(WalkStep.WatchSuite step, boolean isBrief) {
+    if (items.isPresent() && !isBrief) {
+      items.get().writeAtLeast(step.items());
+      copy.sleepUntil(copy.now() + Math.max(step.nanos(), runs.baseline().watchLength().toNanos()));
+      evidence.add(items.get().count(limit()));
     }
-    items.get().writeAtLeast(step.items());
-    Consumer<RecoveryResult> next =
-        judged -> {
-          if (judged.outcome().isPass()) {
-            ofTests.run();
-          } else {
-            then.accept(ControlRule.withItems(judged));
-          }
-        };
-    trial
-        .scheduler()
-        .schedule(
-            now() + Math.max(step.nanos(), runs.baseline().watchLength().toNanos()),
-            () ->
-                items
-                    .get()
-                    .judge(RecoveryResult.of(RecoveryResult.Outcome.RECOVERED, ""), limit(), next));
+    ControlRule rule =
+        isBrief
+            ? new ControlRule(step.runs(), step.nanos(), copy.now())
+            : new ControlRule(runs.baseline(), step, copy.now());
+    RecoveryResult result = follow(rule, Urgency.USUAL);
+    if (rule.haveTestsKeptFailing()) {
+      source.blameIfTestsPassWithout(BACKLOG);
+    }
+    source.harm().filter(any -> !result.outcome().isPass()).ifPresent(evidence::trafficHarmed);
+    return judge(result);
   }
 
-  private void judgeItems(RecoveryResult result, Patience patience, Consumer<RecoveryResult> then) {
-    if (items.isEmpty() || !result.outcome().isPass()) {
-      then.accept(result);
-    } else if (calls.isEmpty()) {
-      items.get().judge(result, limit(), then);
-    } else {
+  private RecoveryResult awaitRecovery(Patience patience) {
+    runs.awaitIdle();
+    RecoveryRule rule = recovery(patience);
+    long endedNanos = copy.faults().changedAtNanos();
+    Optional<CallBreaker> call = brokenCall();
+    RecoveryResult result =
+        follow(rule, patience == Patience.FIRST_LOOK ? Urgency.FOLLOWED : Urgency.HIGH);
+    call.map(each -> each.examine(result, rule)).ifPresent(evidence::add);
+    if (items.isPresent() && result.outcome().isPass()) {
       // The item of a broken call may have been refused, which says nothing of later ones.
-      Duration wait =
-          patience == Patience.FIRST_LOOK ? patience.of(limit(), runs.baseline()) : limit();
-      items.get().writeOne(() -> items.get().judge(result, wait, then));
+      calls.ifPresent(any -> items.get().writeOne());
+      evidence.add(
+          items
+              .get()
+              .count(
+                  patience == Patience.FIRST_LOOK
+                      ? patience.of(limit(), runs.baseline())
+                      : limit()));
     }
-  }
-
-  private void endWithUnfitItems(String why) {
-    egress.itemsFail();
-    endUnfit(why);
-  }
-
-  private void endUnfit(String why) {
-    end(RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, why));
-  }
-
-  private void ranInFault(Observation run) {
-    listener.observed(run);
-    runsInFaults.add(run);
-    evidence.timeline().ran(run);
-    // A run that merely stands in for traffic makes further requests while the service is away.
-    if (!suite.isOfHealth()
-        && (mode == TrafficMode.OFF || settings.get(CommandWorkload.NO_DOWNTIME))) {
-      evidence.stops().requestEnded(run.beganNanos(), runs.tests()::runsOn, run.testError());
-    }
-    if (run.testError().isEmpty()
-        && !trial.nemesis().inForce().isEmpty()
-        && trial.nemesis().changedAtNanos() <= run.beganNanos()) {
-      passedInFault = true;
-      evidence.passedWithout(ServiceFault.hitBy(trial.target(), newSteps()));
-    }
-  }
-
-  private void goOn(RecoveryResult plain, Patience patience, Runnable then) {
-    RecoveryResult result = tell(plain);
-    if (patience == Patience.BRIEF && result.outcome() == RecoveryResult.Outcome.BROKEN) {
-      record(
-          RecoveryResult.of(
-              RecoveryResult.Outcome.UNCLEAR,
-              "This copy only looked for the stuck service, and waited too briefly for a verdict. "
-                  + result.words()));
-      return;
-    }
-    if (patience == Patience.FIRST_LOOK && result.outcome().isFailure()) {
-      suspicion =
-          Optional.of(
-              RecoveryResult.of(
-                  RecoveryResult.Outcome.UNCLEAR,
-                  "This copy only looked for suspects, which others confirm. " + result.words()));
-      if (!mayGoOn) {
-        record(suspicion.get());
-        return;
-      }
-    } else if (!result.outcome().isPass()) {
-      record(result);
-      return;
-    }
-    checked = suspicion.or(() -> Optional.of(result));
-    soundNanos = now();
-    soundSteps = driver.taken().size();
-    runsInFaults.clear();
-    passedInFault = false;
-    amidWrites(then);
-  }
-
-  private void runWhileDown() {
-    traffic.stop();
-    runs.runWhileDown(this::end);
-  }
-
-  /** The final phase would wait for the nodes, and so hide how long the recovery takes. */
-  @Override
-  public void afterWalk(Runnable heal) {
-    conclude();
-  }
-
-  @Override
-  public void conclude() {
-    if (!listener.coordinator().isWanted()) {
-      endIfUnwanted();
-    } else if (hasNewFaults()) {
-      awaitRecovery(Patience.FULL, this::end);
-    } else if (checked.isPresent() && newSteps().isEmpty()) {
-      record(checked.get());
-    } else {
-      watch(WalkStep.WatchSuite.USUAL, this::end);
-    }
-  }
-
-  private void endIfUnwanted() {
-    if (listener.coordinator().isWanted()) {
-      trial.scheduler().schedule(now() + GLANCE_NANOS, this::endIfUnwanted);
-    } else if (!isOver) {
-      checked
-          .filter(any -> !hasNewFaults() && runsInFaults.stream().allMatch(Observation::isGood))
-          .ifPresentOrElse(
-              this::record,
-              () ->
-                  end(
-                      RecoveryResult.of(
-                          RecoveryResult.Outcome.UNCLEAR,
-                          "The search no longer needed this copy, and ended it early.")));
-    }
-  }
-
-  @Override
-  public void stop() {
-    Optional.ofNullable(traffic).ifPresent(FaultTraffic::stop);
-  }
-
-  private boolean hasNewFaults() {
-    return trial.nemesis().changedAtNanos() >= soundNanos;
+    traffic.examine(result, endedNanos, limit());
+    return judge(result);
   }
 
   private RecoveryRule recovery(Patience patience) {
-    Optional<BrokenCall> call = brokenCall().map(CallBreaker::seen);
-    brokenCall().flatMap(CallBreaker::brokenRun).ifPresent(runsInFaults::add);
+    brokenCall().flatMap(CallBreaker::brokenRun).ifPresent(evidence::ranInBrokenCall);
     // A first look restarts the caller first, and believes that if it helps.
     Optional<String> caller =
-        call.filter(any -> patience == Patience.FIRST_LOOK)
-            .map(each -> each.step().call().caller());
-    RecoveryRule.Faults faults =
-        new RecoveryRule.Faults(
-            soundNanos,
-            Math.max(Math.max(readyNanos, soundNanos), trial.nemesis().changedAtNanos()),
-            List.copyOf(runsInFaults),
-            runs.newExits(),
-            passedInFault || call.filter(BrokenCall::testsPassed).isPresent());
+        brokenCall().filter(any -> patience == Patience.FIRST_LOOK).map(CallBreaker::caller);
+    List<String> faulted = ServiceFault.hitBy(copy.target(), evidence.newSteps());
     return new RecoveryRule(
         runs.baseline(),
-        faults,
+        evidence.faults(readyNanos, runs.newExits()),
         limit(),
         patience,
-        suspects(),
-        () -> caller.or(listener.coordinator()::knownStuck),
+        ServicesTarget.servicesOf(copy.target()).stream()
+            .sorted(
+                Comparator.comparing(each -> Collections.disjoint(each.dependencies(), faulted)))
+            .map(Service::name)
+            .toList(),
+        () -> caller.or(coordinator::knownStuck),
         suite.isOfHealth());
   }
 
-  private List<Service> services() {
-    return ServicesTarget.servicesOf(trial.target());
+  /** Runs the tests and restarts services as a rule asks, until it has decided. */
+  private RecoveryResult follow(Rule rule, Urgency ofFirstRun) {
+    boolean isSuspected = coordinator.equals(Coordinator.NONE);
+    for (Urgency urgency = ofFirstRun; ; ) {
+      Observation run = observe(urgency);
+      Rule.Next next = rule.after(run);
+      evidence.observed(rule, run, next);
+      urgency = Urgency.USUAL;
+      if (rule instanceof RecoveryRule recovery) {
+        isSuspected = isSuspected || tellSuspicion(recovery);
+        recovery.stuckService().map(CopyEvent.FoundStuck::new).ifPresent(coordinator::tell);
+        if (!run.isGood()) {
+          // The run after one that has failed may be the one that gives a cell its time.
+          urgency = recovery.canWait() ? Urgency.LOW : Urgency.HIGH;
+        }
+      }
+      if (next instanceof Rule.Done done) {
+        return done.result();
+      } else if (next instanceof Rule.RunAt later) {
+        copy.sleepUntil(later.nanos());
+        if (rule instanceof RecoveryRule recovery && !run.isGood()) {
+          traffic.awaitAnswers(recovery.nextDecisionNanos());
+        }
+      } else if (next instanceof Rule.Restart restart) {
+        moments.repair(restart.service());
+      } else {
+        moments.repeat(evidence.newSteps());
+      }
+    }
   }
 
-  @Override
-  public List<WalkStep> newSteps() {
-    return driver.taken().stream().skip(soundSteps).toList();
+  private boolean tellSuspicion(RecoveryRule rule) {
+    Optional<List<String>> lines = rule.suspicion(evidence::logs).map(evidence::withDiscardedFiles);
+    lines.map(CopyEvent.Suspected::new).ifPresent(coordinator::tell);
+    return lines.isPresent();
   }
 
-  /** Those that depend on a faulted service come first. */
-  private List<String> suspects() {
-    List<String> faulted = ServiceFault.hitBy(trial.target(), newSteps());
-    return services().stream()
-        .sorted(Comparator.comparing(each -> Collections.disjoint(each.dependencies(), faulted)))
-        .map(Service::name)
-        .toList();
-  }
-
-  private void follow(Rule rule, Consumer<RecoveryResult> then) {
-    follow(rule, Urgency.USUAL, then);
-  }
-
-  private void follow(Rule rule, Urgency urgency, Consumer<RecoveryResult> then) {
-    new RuleFollower(trial, driver, listener, evidence, this, rule).follow(urgency, then);
-  }
-
-  @Override
-  public void observe(Urgency urgency, Consumer<Observation> then) {
-    if (runs.hasStarted() && hasNewFaults()) {
-      traffic.faultsEnded(trial.nemesis().changedAtNanos());
+  private Observation observe(Urgency urgency) {
+    if (runs.hasStarted() && evidence.hasNewFaults()) {
+      traffic.faultsEnded(copy.faults().changedAtNanos());
     }
     Optional<TrafficRecorder> recorder = source.recorder().filter(any -> !runs.needsSetup());
     recorder.ifPresent(TrafficRecorder::prepare);
-    runs.observe(
-        urgency,
-        () -> {
-          calls.ifPresent(CallSteps::checking);
-          egress.runBegins();
-          recorder.ifPresent(TrafficRecorder::runBegins);
-        },
-        run -> {
-          calls.ifPresent(each -> each.checked(run));
-          egress.ran(run);
-          recorder.ifPresent(each -> each.ran(run));
-          firstStart.ifPresent(each -> each.observed(run));
-          evidence.timeline().ran(run);
-          then.accept(run);
-        },
-        this::endUnfit);
+    Observation run =
+        runs.observe(
+            urgency,
+            () -> {
+              calls.ifPresent(CallSteps::checking);
+              egress.runBegins();
+              recorder.ifPresent(TrafficRecorder::runBegins);
+            });
+    calls.ifPresent(each -> each.checked(run));
+    egress.ran(run);
+    recorder.ifPresent(each -> each.ran(run));
+    firstStart.ifPresent(each -> each.observed(run));
+    evidence.timeline().ran(run);
+    coordinator.tell(new CopyEvent.Observed(run));
+    return run;
   }
 
-  private RecoveryResult tell(RecoveryResult plain) {
-    RecoveryResult result =
-        egress.explain(
-            evidence.complete(
-                plain, newSteps(), soundNanos, items, brokenCall().map(CallBreaker::seen)),
-            mayGoOn);
+  /** Judges the check in which the tests have shown this, and tells the search. */
+  private RecoveryResult judge(RecoveryResult ofTests) {
+    CopyEvent.Decided decided = evidence.judge(ofTests, egress);
     calls.ifPresent(CallSteps::markJudged);
     moments.judged();
-    listener.decided(result, trial.recorder().effectiveFaults() > soundFaults);
-    soundFaults = trial.recorder().effectiveFaults();
-    return result;
+    coordinator.tell(decided);
+    return decided.result();
   }
 
-  private void end(RecoveryResult result) {
-    record(tell(result));
+  /**
+   * Ends the trial unless the stack works. A copy that has waited only briefly stores no failure.
+   */
+  private void goOn(RecoveryResult result, Patience patience) {
+    boolean isLook = patience == Patience.FIRST_LOOK && result.outcome().isFailure();
+    RecoveryResult stored = result;
+    if (isLook || (patience == Patience.BRIEF && result.outcome() == Outcome.BROKEN)) {
+      stored =
+          RecoveryResult.of(
+              Outcome.UNCLEAR,
+              "This copy waited too briefly for a verdict, which other copies give. "
+                  + result.words());
+    }
+    if (!result.outcome().isPass() && !(isLook && evidence.doTestsPass())) {
+      record(stored);
+      return;
+    }
+    if (checked.filter(earlier -> !earlier.outcome().isPass()).isEmpty()) {
+      checked = Optional.of(stored);
+    }
+    evidence.markSound();
+    resumeWrites();
   }
 
   private void record(RecoveryResult result) {
     if (!isOver) {
       isOver = true;
-      traffic.stop();
+      source.stop();
       history.recovered(result);
-      driver.endTrial();
+      copy.end();
     }
   }
 }

@@ -1,21 +1,28 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Pods;
+import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.recovery.BrokenCall;
+import dev.ordeal.harness.recovery.CheckEvidence;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.recovery.FailedRun;
 import dev.ordeal.harness.recovery.FaultTimeline;
-import dev.ordeal.harness.recovery.FirstStartFailure;
 import dev.ordeal.harness.recovery.GracefulStops;
+import dev.ordeal.harness.recovery.ItemLedger;
 import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.Outcomes;
+import dev.ordeal.harness.recovery.OutcomeRule;
 import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryRule;
 import dev.ordeal.harness.recovery.Rule;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.Warnings;
+import dev.ordeal.harness.recovery.traffic.Traffic;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.workload.settings.Settings;
@@ -26,11 +33,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects what a check sees beside the results of its tests, and adds that to its verdict. */
+/**
+ * Collects what each check of a copy sees. It has the {@link OutcomeRule} judge that, and adds the
+ * details that explain the outcome.
+ */
 final class RecoveryEvidence {
   private static final int KILLED = 137;
 
@@ -42,50 +53,104 @@ final class RecoveryEvidence {
   /** Most stacks recover sooner, and so are spared a look at their network. */
   private static final long LASTING_NANOS = 15_000_000_000L;
 
-  private final RunningTrial trial;
+  /** A start that has failed after its kill, with the last error that Ordeal saw. */
+  record FailedStart(WalkStep.InterruptStart step, long killedNanos, String problem) {}
+
+  /** What one check has seen. */
+  private final class Seen {
+    final FaultTimeline timeline = new FaultTimeline(copy.target());
+    final GracefulStops stops =
+        new GracefulStops(
+            containers instanceof SimulatedPrograms ? SIMULATED_HEAD_START : REAL_HEAD_START);
+    final List<DiscardedFiles> discarded = new ArrayList<>();
+    final List<Observation> runsInFaults = new ArrayList<>();
+    Optional<RecoveryRule> rule = Optional.empty();
+    Optional<BrokenCall> call = Optional.empty();
+    Optional<ItemLedger.Count> items = Optional.empty();
+    Optional<Traffic.Seen> requests = Optional.empty();
+    Optional<RecoveryResult> trafficHarm = Optional.empty();
+    Optional<FailedStart> failedStart = Optional.empty();
+    List<String> lostReads = List.of();
+    String failedOutput = "";
+    boolean passedInFault;
+    boolean hasStandby;
+    boolean missesStops;
+
+    /** The services whose health checks passed when the stack was last seen broken and unaided. */
+    Set<String> healthy = Set.of();
+  }
+
+  private final RunningCopy copy;
   private final Containers containers;
-  private final boolean forbidsDowntime;
-  private final boolean isStrict;
-  private final GracefulStops stops;
-  private final List<DiscardedFiles> discarded = new ArrayList<>();
+  private final OutcomeRule outcomes;
+  private final Optional<Pods> pods;
   private final Set<String> jobs = new TreeSet<>();
   private Optional<NetworkWatch> network = Optional.empty();
-  private Optional<RecoveryRule> rule = Optional.empty();
+  private Seen seen;
 
-  /** Whether the present check is one of that rule. */
-  private boolean isOfRecovery;
+  /** Since when the stack is known to work, and the steps and faults until then. */
+  private long soundNanos;
 
-  private String failedOutput = "";
-  private boolean areTestsTooQuick;
-  private final FaultTimeline timeline;
-  private Optional<Outcomes> requests = Optional.empty();
-  private boolean hasStaleRequest;
-  private List<String> lostReads = List.of();
-  private Optional<FirstStartFailure> firstStart = Optional.empty();
-  private boolean hasStandby;
-  private final Optional<Pods> pods;
+  private int soundSteps;
+  private int soundFaults;
 
-  /** The services whose health checks passed when the stack was last seen broken and unaided. */
-  private Set<String> healthy = Set.of();
+  /** Whether the tests passed at the end of the last check, if only after a restart. */
+  private boolean doTestsPass;
 
-  RecoveryEvidence(RunningTrial trial, Settings settings) {
-    this.trial = trial;
-    forbidsDowntime = settings.get(CommandWorkload.NO_DOWNTIME);
-    isStrict = settings.get(CommandWorkload.STRICT);
-    containers = (Containers) trial.deployment();
+  RecoveryEvidence(RunningCopy copy, Settings settings) {
+    this.copy = copy;
+    containers = copy.containers();
+    outcomes =
+        new OutcomeRule(
+            settings.get(CommandWorkload.STRICT), settings.get(CommandWorkload.NO_DOWNTIME));
     pods = containers instanceof Pods own ? Optional.of(own) : Optional.empty();
-    timeline = new FaultTimeline(trial.target());
-    stops =
-        new GracefulStops(
-            trial.deployment().trace().isPresent() ? SIMULATED_HEAD_START : REAL_HEAD_START);
+    seen = new Seen();
+  }
+
+  boolean forbidsDowntime() {
+    return outcomes.forbidsDowntime();
   }
 
   GracefulStops stops() {
-    return stops;
+    return seen.stops;
   }
 
   FaultTimeline timeline() {
-    return timeline;
+    return seen.timeline;
+  }
+
+  /** Notes that the stack works, so that the next check is about what comes from now on. */
+  void markSound() {
+    soundNanos = copy.now();
+    soundSteps = copy.faults().steps().size();
+  }
+
+  boolean hasNewFaults() {
+    return copy.faults().changedAtNanos() >= soundNanos;
+  }
+
+  /** Returns the steps since the stack was last known to work. */
+  List<WalkStep> newSteps() {
+    List<WalkStep> all = copy.faults().steps();
+    return List.copyOf(all.subList(soundSteps, all.size()));
+  }
+
+  boolean doTestsPass() {
+    return doTestsPass;
+  }
+
+  List<Observation> runsInFaults() {
+    return seen.runsInFaults;
+  }
+
+  /** Sums up the faults of this check, which have ended no earlier than the given time. */
+  RecoveryRule.Faults faults(long readyNanos, List<Observation.Exit> crashes) {
+    return new RecoveryRule.Faults(
+        soundNanos,
+        Math.max(Math.max(readyNanos, soundNanos), copy.faults().changedAtNanos()),
+        List.copyOf(seen.runsInFaults),
+        crashes,
+        seen.passedInFault);
   }
 
   /** Looks at the stack's connections, unless it has since the last fault. */
@@ -93,28 +158,94 @@ final class RecoveryEvidence {
     network = network.or(() -> Optional.of(new NetworkWatch(containers)));
   }
 
-  /** Hears that the tests have passed while these services were out. */
-  void passedWithout(List<String> services) {
-    hasStandby |= network.filter(watch -> watch.showsStandbyFor(services)).isPresent();
+  void ranInBrokenCall(Observation run) {
+    seen.runsInFaults.add(run);
+    seen.passedInFault |= run.testError().isEmpty();
+  }
+
+  void ranInFault(Observation run) {
+    seen.runsInFaults.add(run);
+    seen.timeline.ran(run);
+    if (run.testError().isEmpty()
+        && copy.faults().isAnyInForce()
+        && copy.faults().changedAtNanos() <= run.beganNanos()) {
+      List<String> services = ServiceFault.hitBy(copy.target(), newSteps());
+      seen.passedInFault = true;
+      seen.hasStandby |= network.filter(watch -> watch.showsStandbyFor(services)).isPresent();
+    }
   }
 
   /**
-   * Hears what the repeated requests got.
-   *
-   * @param isAnyStale whether one of them failed to the end, although the tests passed again
+   * Hears that a write or a run of the tests has ended, which a graceful stop may have met. It is
+   * bound to fail if it ran in the stopped node, or if that was its only database.
    */
-  void requestsSaw(Outcomes outcomes, boolean isAnyStale) {
-    requests = Optional.of(outcomes);
-    hasStaleRequest = isAnyStale;
+  void commandEnded(long beganNanos, Predicate<String> ranOn, Optional<String> error) {
+    seen.stops.requestEnded(
+        beganNanos, ranOn.or(node -> !forbidsDowntime() && isDatabase(node)), error);
+  }
+
+  /**
+   * A database, cache or broker is a single container that another service needs, and needs none.
+   */
+  private boolean isDatabase(String node) {
+    List<Service> all = ServicesTarget.servicesOf(copy.target());
+    BiPredicate<Service, Service> needs =
+        (client, server) ->
+            client.dependencies().contains(server.name())
+                || network
+                    .filter(watch -> watch.showsCalls(client.name(), server.name()))
+                    .isPresent();
+    return all.stream()
+        .filter(each -> each.nodes().equals(List.of(node)) && !each.hasPeers())
+        .anyMatch(
+            own ->
+                all.stream().anyMatch(other -> needs.test(other, own))
+                    && all.stream().noneMatch(other -> needs.test(own, other)));
+  }
+
+  void add(BrokenCall call) {
+    seen.call = Optional.of(call);
+  }
+
+  void add(ItemLedger.Count items) {
+    seen.items = Optional.of(items);
+  }
+
+  void add(Traffic.Seen requests) {
+    seen.requests = Optional.of(requests);
+  }
+
+  void add(FailedStart start) {
+    seen.failedStart = Optional.of(start);
+    seen.healthy = healthyNow();
+  }
+
+  void trafficHarmed(RecoveryResult result) {
+    seen.trafficHarm = Optional.of(result);
   }
 
   void lostReads(List<String> descriptions) {
-    lostReads = descriptions;
+    seen.lostReads = descriptions;
   }
 
-  void failedFirstStart(FirstStartFailure failure) {
-    firstStart = Optional.of(failure);
-    healthy = healthyNow();
+  void discarded(DiscardedFiles files) {
+    seen.discarded.add(files);
+  }
+
+  void aimedAtStop(long runNanos) {
+    seen.missesStops = !seen.stops.canMeet(runNanos);
+  }
+
+  void stopped(String node) {
+    int index =
+        containers.containers().stream()
+            .map(Containers.Container::node)
+            .toList()
+            .indexOf(Optional.of(node));
+    Containers.Status status = containers.statuses().get(index);
+    if (status.exitCode() == KILLED) {
+      seen.stops.hadToKill(status.service());
+    }
   }
 
   private Set<String> healthyNow() {
@@ -126,137 +257,147 @@ final class RecoveryEvidence {
     return all.keySet().stream().filter(all::get).collect(Collectors.toSet());
   }
 
-  void stopped(String node) {
-    Containers.Status status =
-        containers
-            .statuses()
-            .get(
-                containers.containers().stream()
-                    .map(Containers.Container::node)
-                    .toList()
-                    .indexOf(Optional.of(node)));
-    if (status.exitCode() == KILLED) {
-      stops.hadToKill(status.service());
-    }
-  }
-
-  void aimedAtStop(long runNanos) {
-    areTestsTooQuick = !stops.canMeet(runNanos);
-  }
-
-  void discarded(DiscardedFiles files) {
-    discarded.add(files);
-  }
-
   /** Adds what a new container lacks to the lines of a suspicion. */
   List<String> withDiscardedFiles(List<String> lines) {
     return Stream.concat(
             lines.stream(),
-            DiscardedFiles.lines(trial.target(), discarded).stream()
+            DiscardedFiles.lines(copy.target(), seen.discarded).stream()
                 .map(line -> line.label() + ": " + line.text()))
         .toList();
   }
 
   void observed(Rule judge, Observation run, Rule.Next next) {
-    isOfRecovery = judge instanceof RecoveryRule;
     if (!(judge instanceof RecoveryRule recovery)) {
-      failedOutput = run.testError().isPresent() ? run.output() : failedOutput;
+      seen.failedOutput = run.testError().isPresent() ? run.output() : seen.failedOutput;
       run.exits().stream()
-          .filter(exit -> !exit.isError() && trial.recorder().effectiveFaults() == 0)
+          .filter(exit -> !exit.isError() && copy.faults().effective() == 0)
           .forEach(exit -> jobs.add(exit.service()));
       return;
     }
-    rule = Optional.of(recovery);
-    failedOutput =
+    seen.rule = Optional.of(recovery);
+    seen.failedOutput =
         recovery.lastUnaided().testError().isPresent() ? recovery.lastUnaided().output() : "";
     if (next instanceof Rule.Restart && run.equals(recovery.lastUnaided())) {
-      healthy = healthyNow();
+      seen.healthy = healthyNow();
     }
     if (next instanceof Rule.Restart) {
       network.ifPresent(watch -> watch.end(run.endedNanos()));
     } else if (!run.isGood()
-        && run.endedNanos() - trial.nemesis().changedAtNanos() >= LASTING_NANOS) {
+        && run.endedNanos() - copy.faults().changedAtNanos() >= LASTING_NANOS) {
       network.ifPresent(watch -> watch.stillFails(run.endedNanos()));
     }
   }
 
-  /**
-   * Completes the result of a check, and begins the next one.
-   *
-   * @param steps those since the stack was last sound, at {@code soundNanos}
-   */
-  RecoveryResult complete(
-      RecoveryResult plain,
-      List<WalkStep> steps,
-      long soundNanos,
-      Optional<ItemClients> items,
-      Optional<BrokenCall> call) {
+  /** Judges the check in which the tests have shown this, and begins the next one. */
+  CopyEvent.Decided judge(RecoveryResult tests, EgressCheck egress) {
+    List<WalkStep> steps = newSteps();
     if (steps.stream().anyMatch(WalkStep.OfPods.class::isInstance)
-        && steps.stream().allMatch(this::allowsNoDowntime)
-        && !hasStaleRequest) {
-      requests.ifPresent(
-          all -> stops.podsReplaced(all, faultNanos(soundNanos), trial.nemesis().changedAtNanos()));
+        && steps.stream().allMatch(this::allowsNoDowntime)) {
+      seen.requests
+          .filter(all -> !all.isAnyStale())
+          .ifPresent(
+              all ->
+                  seen.stops.podsReplaced(
+                      all.outcomes(), faultNanos(), copy.faults().changedAtNanos()));
     }
     Optional<Pods.Observations> cluster = pods.map(Pods::takeObservations);
-    UnaryOperator<Diagnosis> explain =
-        found -> cluster.map(each -> each.explain(found)).orElse(found);
-    RecoveryResult result =
-        plain.outcome().isPass() ? stops.judge(explained(plain), forbidsDowntime) : plain;
+    CheckEvidence all =
+        new CheckEvidence(
+            tests,
+            seen.rule,
+            seen.call,
+            seen.items,
+            seen.trafficHarm,
+            seen.lostReads,
+            seen.stops,
+            seen.missesStops,
+            egress.hasNewRefusals(),
+            tests.outcome().isPass() && seen.rule.isPresent()
+                ? warnings(steps, cluster)
+                : List.of());
+    RecoveryResult result = outcomes.judge(all);
+    Optional<String> refusals = egress.refusalsBeside(result);
+    result = explained(result, refusals).with(details(result, all, steps, cluster, refusals));
+    boolean tookEffect = copy.faults().effective() > soundFaults;
+    soundFaults = copy.faults().effective();
+    doTestsPass =
+        tests.outcome().isPass() || seen.rule.filter(RecoveryRule::wasRepaired).isPresent();
+    if (seen.rule.isPresent()) {
+      network = Optional.empty(); // Its first look is out of date.
+    }
+    seen = new Seen();
+    return new CopyEvent.Decided(result, tookEffect);
+  }
+
+  private RecoveryResult.Details details(
+      RecoveryResult result,
+      CheckEvidence all,
+      List<WalkStep> steps,
+      Optional<Pods.Observations> cluster,
+      Optional<String> refusals) {
+    boolean isPass = result.outcome().isPass();
+    List<Diagnosis> diagnoses =
+        Stream.of(result.outcome())
+            .filter(Outcome::isFailure)
+            .map(
+                outcome ->
+                    outcome == Outcome.WARNED
+                        ? all.warnings().get(0)
+                        : explain(diagnosis(result, steps), cluster))
+            .map(
+                found ->
+                    refusals
+                        .map(words -> found.with(new Diagnosis.Line("outside", words)))
+                        .orElse(found))
+            .toList();
+    String missedOutput =
+        seen.call.flatMap(BrokenCall::missed).map(each -> each.tests().output()).orElse("");
+    long changedNanos = copy.faults().changedAtNanos();
+    long backNanos = seen.rule.map(RecoveryRule::backNanos).orElse(copy.now());
+    return new RecoveryResult.Details(
+        seen.stops.brief(),
+        diagnoses,
+        isPass ? "" : missedOutput + seen.failedOutput,
+        List.copyOf(jobs),
+        caveats(result, all.tests(), cluster),
+        isPass ? marks(all.tests(), cluster) : List.of(),
+        isPass ? all.warnings() : List.of(),
+        seen.call.map(BrokenCall::hits).orElse(0),
+        changedNanos >= Math.max(1, soundNanos)
+            ? List.of(
+                seen.timeline.impact(
+                    faultNanos(), steps, seen.requests.map(Traffic.Seen::outcomes), backNanos))
+            : List.of(),
+        seen.hasStandby);
+  }
+
+  private static Diagnosis explain(Diagnosis found, Optional<Pods.Observations> cluster) {
+    return cluster.map(each -> each.explain(found)).orElse(found);
+  }
+
+  private List<String> caveats(
+      RecoveryResult result, RecoveryResult tests, Optional<Pods.Observations> cluster) {
     // The caveats of a rule are about its time, and a cell with requests shows theirs.
     List<String> caveats =
-        new ArrayList<>(requests.isEmpty() ? plain.details().caveats() : List.of());
-    if (result.outcome().isPass() && forbidsDowntime) {
-      Optional<String> lack = stops.lackOfRequests();
-      if (lack.isPresent() && areTestsTooQuick) {
-        result = RecoveryResult.of(RecoveryResult.Outcome.UNUSABLE_TESTS, lack.get());
-      } else {
-        lack.ifPresent(caveats::add);
-      }
+        new ArrayList<>(seen.requests.isEmpty() ? tests.details().caveats() : List.of());
+    if (result.outcome().isPass() && forbidsDowntime()) {
+      seen.stops.lackOfRequests().ifPresent(caveats::add);
     }
-    if (result.outcome().isPass() && rule.isPresent()) {
+    if (result.outcome().isPass() && seen.rule.isPresent()) {
       caveats.addAll(
           containers.caveats(
-              trial.nemesis().changedAtNanos() - trial.nemesis().firstChangeSince(soundNanos)
+              copy.faults().changedAtNanos() - copy.faults().firstChangeSince(soundNanos)
                   >= LASTING_NANOS));
     }
     cluster.map(Pods.Observations::caveats).ifPresent(caveats::addAll);
-    if (hasStaleRequest) {
+    if (seen.requests.filter(Traffic.Seen::isAnyStale).isPresent()) {
       caveats.add(
           "A repeated request kept failing after the tests had passed again, perhaps because its login or its data was gone. It is not counted from then on.");
     }
     if (result.outcome().isFailure()) {
       caveats.addAll(containers.caveatsOfFailure());
     }
-    RecoveryResult.Details details =
-        new RecoveryResult.Details(
-            stops.brief(),
-            result.outcome().isFailure()
-                ? List.of(explain.apply(diagnosis(result, steps, soundNanos, items, call)))
-                : List.of(),
-            result.outcome().isPass() ? "" : plain.details().output() + failedOutput,
-            List.copyOf(jobs),
-            caveats,
-            result.outcome().isPass() ? marks(plain, cluster) : List.of(),
-            result.outcome().isPass() && isOfRecovery
-                ? warnings(steps, call, cluster).stream().map(explain).toList()
-                : List.of(),
-            call.map(BrokenCall::hits).orElse(0),
-            trial.nemesis().changedAtNanos() >= Math.max(1, soundNanos)
-                ? List.of(timeline.impact(faultNanos(soundNanos), steps, requests))
-                : List.of(),
-            hasStandby);
-    timeline.clear();
-    requests = Optional.empty();
-    hasStaleRequest = false;
-    lostReads = List.of();
-    hasStandby = false;
-    isOfRecovery = false;
-    stops.clear();
-    discarded.clear();
-    if (rule.isPresent()) {
-      network = Optional.empty(); // Its first look is out of date.
-    }
-    return isStrict ? result.with(details).strictly() : result.with(details);
+    return caveats;
   }
 
   private boolean allowsNoDowntime(WalkStep step) {
@@ -267,49 +408,53 @@ final class RecoveryEvidence {
                 .allMatch(node -> pods.orElseThrow().shouldKeepServing(fault.kind(), node)));
   }
 
-  private long faultNanos(long soundNanos) {
-    return firstStart
-        .map(FirstStartFailure::killedNanos)
-        .orElse(trial.nemesis().firstChangeSince(Math.max(1, soundNanos)));
+  private long faultNanos() {
+    return seen.failedStart
+        .map(FailedStart::killedNanos)
+        .orElse(copy.faults().firstChangeSince(Math.max(1, soundNanos)));
   }
 
   /** Adds a sentence for each mark that the rule of recovery does not know of. */
-  private RecoveryResult explained(RecoveryResult passed) {
-    String words =
-        passed.words()
-            + (hasStandby
-                ? " They had passed during the fault too, since a client had moved on to another service."
-                : "")
-            + (lostReads.isEmpty() ? "" : " Earlier data is gone: " + lostReads.get(0) + ".");
-    return passed.withItems(passed.outcome(), words, 0, passed.items());
+  private RecoveryResult explained(RecoveryResult result, Optional<String> refusals) {
+    List<String> sentences = new ArrayList<>();
+    if (result.outcome().isPass() && seen.hasStandby) {
+      sentences.add(
+          "They had passed during the fault too, since a client had moved on to another service.");
+    }
+    if (result.outcome().isPass() && !seen.lostReads.isEmpty()) {
+      sentences.add("Earlier data is gone: " + seen.lostReads.get(0) + ".");
+    }
+    refusals
+        .filter(any -> !result.outcome().isFailure())
+        .ifPresent(words -> sentences.add(words + "."));
+    return sentences.isEmpty() ? result : result.withSentence(String.join(" ", sentences));
   }
 
-  private List<String> marks(RecoveryResult passed, Optional<Pods.Observations> cluster) {
-    List<String> marks = new ArrayList<>(passed.details().marks());
+  private List<String> marks(RecoveryResult tests, Optional<Pods.Observations> cluster) {
+    List<String> marks = new ArrayList<>(tests.details().marks());
     cluster.map(Pods.Observations::marks).ifPresent(marks::addAll);
-    if (hasStandby) {
+    if (seen.hasStandby) {
       marks.add("standby");
     }
-    if (!lostReads.isEmpty()) {
+    if (!seen.lostReads.isEmpty()) {
       marks.add("data gone");
     }
     return marks;
   }
 
-  private List<Diagnosis> warnings(
-      List<WalkStep> steps, Optional<BrokenCall> call, Optional<Pods.Observations> cluster) {
+  private List<Diagnosis> warnings(List<WalkStep> steps, Optional<Pods.Observations> cluster) {
     List<Diagnosis.Line> loss = new ArrayList<>();
-    lostReads.forEach(words -> loss.add(new Diagnosis.Line("read", words)));
+    seen.lostReads.forEach(words -> loss.add(new Diagnosis.Line("read", words)));
     if (!loss.isEmpty()) {
-      loss.addAll(DiscardedFiles.lines(trial.target(), discarded));
+      loss.addAll(DiscardedFiles.lines(copy.target(), seen.discarded));
     }
     List<Diagnosis> all =
         new ArrayList<>(
-            new Warnings(trial.target(), steps, call, containers.caveatsOfFailure())
-                .of(rule.orElseThrow(), stops, loss));
+            new Warnings(copy.target(), steps, seen.call, containers.caveatsOfFailure())
+                .of(seen.rule.orElseThrow(), seen.stops, loss));
     cluster.ifPresent(
-        each -> all.addAll(each.warnings(ServiceFault.describe(trial.target(), steps))));
-    return all;
+        each -> all.addAll(each.warnings(ServiceFault.describe(copy.target(), steps))));
+    return all.stream().map(each -> explain(each, cluster)).toList();
   }
 
   Map<String, List<Containers.LogEntry>> logs() {
@@ -318,25 +463,23 @@ final class RecoveryEvidence {
     return logs;
   }
 
-  private Diagnosis diagnosis(
-      RecoveryResult result,
-      List<WalkStep> steps,
-      long soundNanos,
-      Optional<ItemClients> items,
-      Optional<BrokenCall> call) {
+  private Diagnosis diagnosis(RecoveryResult result, List<WalkStep> steps) {
     FailedRun run =
         new FailedRun(
-            trial.target(), steps, faultNanos(soundNanos), logs(), discarded, call, result);
-    if (firstStart.isPresent()) {
-      return run.ofFirstStart(firstStart.get(), healthy, trial.scheduler().now());
-    }
-    if (!result.details().diagnoses().isEmpty()) {
-      return run.ofMissedEffect(trial.scheduler().now());
+            copy.target(), steps, faultNanos(), logs(), seen.discarded, seen.call, result);
+    if (seen.failedStart.isPresent()) {
+      FailedStart start = seen.failedStart.get();
+      return run.ofFirstStart(start.step(), start.problem(), seen.healthy, copy.now());
     }
     return switch (result.outcome()) {
-      case LOST, DOUBLED -> run.ofItems(items.orElseThrow().wrong());
-      case DOWNTIME -> run.ofStops(stops);
-      default -> run.ofRecovery(rule.orElseThrow(), network.flatMap(NetworkWatch::change), healthy);
+      case LOST, DOUBLED ->
+          result.wrongItems() > 0
+              ? run.ofItems(seen.items.orElseThrow())
+              : run.ofMissedEffect(copy.now());
+      case DOWNTIME -> run.ofStops(seen.stops);
+      default ->
+          run.ofRecovery(
+              seen.rule.orElseThrow(), network.flatMap(NetworkWatch::change), seen.healthy);
     };
   }
 }

@@ -3,15 +3,14 @@ package dev.ordeal.harness.drive.commands;
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.CallNames;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.recovery.calls.Resender;
 import dev.ordeal.harness.recovery.calls.UsualAnswers;
-import dev.ordeal.nemesis.Scheduler;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Runs the tests, or sends one of their requests again, while the taps of the stack follow. */
@@ -24,7 +23,7 @@ final class RunRecorder {
   /** A request that was sent again. */
   record Resent(Exchange exchange, boolean wasHit) {}
 
-  private final Scheduler scheduler;
+  private final RunningCopy copy;
   private final CallTaps taps;
   private final TestRuns tests;
   private final Optional<ItemClients> items;
@@ -33,8 +32,8 @@ final class RunRecorder {
   private Optional<RecordedRun> present = Optional.empty();
   private Optional<String> problem = Optional.empty();
 
-  RunRecorder(Scheduler scheduler, CallTaps taps, TestRuns tests, Optional<ItemClients> items) {
-    this.scheduler = scheduler;
+  RunRecorder(RunningCopy copy, CallTaps taps, TestRuns tests, Optional<ItemClients> items) {
+    this.copy = copy;
     this.taps = taps;
     this.tests = tests;
     this.items = items;
@@ -68,14 +67,14 @@ final class RunRecorder {
 
   /** Begins to follow a run that someone else starts. It hears only the requests. */
   RecordedRun listen() {
-    RecordedRun run = new RecordedRun(names, Optional.empty(), scheduler::now);
+    RecordedRun run = new RecordedRun(names, Optional.empty(), copy::now);
     taps.listen(run);
     return run;
   }
 
   /** Does the same, and also hears the calls until the run is {@link #end ended}. */
   RecordedRun listenToCalls() {
-    RecordedRun run = new RecordedRun(names, Optional.empty(), scheduler::now);
+    RecordedRun run = new RecordedRun(names, Optional.empty(), copy::now);
     hearCalls(run);
     return run;
   }
@@ -85,35 +84,32 @@ final class RunRecorder {
   }
 
   /** Hands in one item if the stack has such commands, and runs the tests. */
-  void run(Optional<RecordedRun.Fault> fault, Urgency urgency, Consumer<Ended> then) {
+  Ended run(Optional<RecordedRun.Fault> fault, Urgency urgency) {
     attach();
-    RecordedRun run = new RecordedRun(names, fault, scheduler::now);
-    Consumer<Observation> ended = seen -> then.accept(new Ended(run, seen));
+    RecordedRun run = new RecordedRun(names, fault, copy::now);
     if (items.isEmpty()) {
-      tests.run(urgency, () -> hearCalls(run), ended);
-      return;
+      return new Ended(run, tests.run(urgency, () -> hearCalls(run)));
     }
     hearCalls(run);
     run.allowResends(false); // The item would be done twice.
-    items
-        .get()
-        .writeOne(
-            () -> {
-              run.allowResends(true);
-              tests.run(urgency, ended);
-            });
+    items.get().writeOne();
+    run.allowResends(true);
+    return new Ended(run, tests.run(urgency, () -> {}));
+  }
+
+  /** Does the same without a fault, and ends the run. */
+  Ended runPlainly(Urgency urgency) {
+    Ended ended = run(Optional.empty(), urgency);
+    end(ended.run());
+    return ended;
   }
 
   private void hearCalls(RecordedRun run) {
+    // Each call that is heard waits for this process, which slows a long run down.
+    run.whenFull(() -> copy.scheduler().execute(this::flush));
     taps.listen(run);
     taps.hearCalls(true);
     present = Optional.of(run);
-    // Each call that is heard waits for this process, which slows a long run down.
-    Polling.await(
-        scheduler,
-        () -> !present.equals(Optional.of(run)) || run.isFull(),
-        Long.MAX_VALUE,
-        () -> present.filter(run::equals).ifPresent(full -> taps.hearCalls(false)));
   }
 
   /** Ends a run of {@link #run}. Everything that it has caused so far is then in it. */
@@ -129,21 +125,12 @@ final class RunRecorder {
   }
 
   /** Sends a request again, and waits until its exchange passes a test, or for some seconds. */
-  void resend(
-      Exchange request,
-      Optional<RecordedRun.Fault> fault,
-      Predicate<Exchange> isDone,
-      Consumer<Resent> then) {
-    RecordedRun run = new RecordedRun(names, fault, scheduler::now);
+  Resent resend(Exchange request, Optional<RecordedRun.Fault> fault, Predicate<Exchange> isDone) {
+    RecordedRun run = new RecordedRun(names, fault, copy::now);
     hearCalls(run);
     Exchange again = run.resend(request, resender());
-    Polling.await(
-        scheduler,
-        () -> isDone.test(again),
-        scheduler.now() + LONGEST_ANSWER_NANOS,
-        () -> {
-          end(run);
-          then.accept(new Resent(again, run.hit().isPresent()));
-        });
+    copy.poll(() -> isDone.test(again), copy.now() + LONGEST_ANSWER_NANOS);
+    end(run);
+    return new Resent(again, run.hit().isPresent());
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.recovery.Coordinator;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.nemesis.Scheduler;
@@ -76,7 +77,9 @@ final class SuiteRunner {
         limit,
         (output, error) -> {
           isRunning = false;
-          turns.endTurn();
+          if (usesHost()) {
+            turns.tell(new CopyEvent.EndsTurn());
+          }
           next();
           then.accept(
               new Observation(

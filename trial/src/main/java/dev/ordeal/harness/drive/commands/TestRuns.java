@@ -1,13 +1,13 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.Coordinator;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RecoveryListener;
 import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.Resender;
 import dev.ordeal.harness.target.TestSuite;
@@ -21,11 +21,11 @@ import java.util.function.Consumer;
 
 /** Runs the set-up and the tests of one stack, and learns its {@link Baseline} from them. */
 final class TestRuns {
-  private final RunningTrial trial;
+  private final RunningCopy copy;
   private final Containers containers;
   private final TestSuite suite;
   private final Settings settings;
-  private final RecoveryListener listener;
+  private final Coordinator coordinator;
   private final Optional<ItemClients> items;
   private final SuiteRunner tests;
   private final ServiceExits exits;
@@ -43,36 +43,34 @@ final class TestRuns {
   private long waitedAtStartNanos;
 
   TestRuns(
-      RunningTrial trial,
+      RunningCopy copy,
       TestSuite suite,
       Settings settings,
       CommandHistory history,
       Optional<ItemClients> items,
-      RecoveryListener listener) {
-    this.trial = trial;
+      Coordinator coordinator) {
+    this.copy = copy;
     this.suite = suite;
     this.settings = settings;
     this.items = items;
-    this.listener = listener;
-    containers = (Containers) trial.deployment();
+    this.coordinator = coordinator;
+    containers = copy.containers();
     exits = new ServiceExits(containers);
     resender = new Resender(containers::sender);
-    Coordinator coordinator = listener.coordinator();
+
     setup =
         suite
             .setup()
-            .map(command -> PlacedCheck.of(trial, command).subList(0, 1))
+            .map(command -> PlacedCheck.of(copy, command).subList(0, 1))
             .map(
                 parts ->
                     new SuiteRunner(
-                        trial.scheduler(), history, parts, OptionalInt::empty, coordinator));
+                        copy.scheduler(), history, parts, OptionalInt::empty, coordinator));
     tests =
         new SuiteRunner(
-            trial.scheduler(),
+            copy.scheduler(),
             history,
-            suite.checks().stream()
-                .flatMap(check -> PlacedCheck.of(trial, check).stream())
-                .toList(),
+            suite.checks().stream().flatMap(check -> PlacedCheck.of(copy, check).stream()).toList(),
             () ->
                 suite.onlyWrites()
                     ? OptionalInt.of(items.orElseThrow().newId())
@@ -93,18 +91,37 @@ final class TestRuns {
     return baseline.map(Baseline::runLimit).orElse(settings.get(CommandWorkload.LIMIT));
   }
 
-  /** Runs the tests, without a look at the services. */
-  void run(Urgency urgency, Runnable beginning, Consumer<Observation> then) {
+  /** Begins a run of the tests beside the check, without a look at the services. */
+  void begin(Urgency urgency, Runnable beginning, Consumer<Observation> then) {
     tests.run(limit(), urgency, beginning, then);
   }
 
-  void run(Urgency urgency, Consumer<Observation> then) {
-    run(urgency, () -> {}, then);
+  Observation run(Urgency urgency, Runnable beginning) {
+    return copy.await(then -> begin(urgency, beginning, then));
+  }
+
+  Observation run() {
+    return run(Urgency.USUAL, () -> {});
+  }
+
+  void awaitIdle() {
+    copy.<Boolean>await(then -> tests.whenIdle(() -> then.accept(true)));
+  }
+
+  /** Runs tests that have just failed without a fault again, and returns whether they soon pass. */
+  boolean passAgain() {
+    for (int failed = 1; failed < ControlRule.LASTING; failed++) {
+      copy.sleepUntil(copy.now() + Duration.ofSeconds(1).toNanos());
+      if (run().isGood()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns a new recorder, which knows no names and no answers. */
   RunRecorder recorder() {
-    return new RunRecorder(trial.scheduler(), containers.taps(suite.ownService()), this, items);
+    return new RunRecorder(copy, containers.taps(suite.ownService()), this, items);
   }
 
   boolean needsSetup() {
@@ -115,42 +132,23 @@ final class TestRuns {
     setup = Optional.empty();
   }
 
-  /**
-   * Runs the set-up or the tests, and adds the services that are in trouble.
-   *
-   * @param interfered hears instead if the command has started or removed a part of the stack
-   */
-  void observe(
-      Urgency urgency,
-      Runnable beginning,
-      Consumer<Observation> then,
-      Consumer<String> interfered) {
-    setup
-        .orElse(tests)
-        .run(
-            limit(),
-            urgency,
-            beginning,
-            run ->
-                containers
-                    .interference(baseline.isEmpty())
-                    .ifPresentOrElse(
-                        interfered,
-                        () -> {
-                          noteLength(run);
-                          then.accept(run.with(exits.look()));
-                        }));
+  /** Runs the set-up or the tests, and adds the services that are in trouble. */
+  Observation observe(Urgency urgency, Runnable beginning) {
+    Observation run =
+        copy.await(then -> setup.orElse(tests).run(limit(), urgency, beginning, then));
+    Optional<String> interference = containers.interference(baseline.isEmpty());
+    if (interference.isPresent()) {
+      throw NoVerdict.ofUnusableTests(interference.get());
+    }
+    lastRunNanos = run.endedNanos() - run.beganNanos();
+    waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
+    return run.with(exits.look());
   }
 
   /** Hears the last run before the first fault, and how long the check of the traffic has taken. */
   void ranBesideTraffic(Observation run, long checkNanos) {
     lastRunNanos = run.endedNanos() - run.beganNanos();
     waitedAtStartNanos += checkNanos;
-  }
-
-  private void noteLength(Observation run) {
-    lastRunNanos = run.endedNanos() - run.beganNanos();
-    waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
   }
 
   /** Returns the services that are down, or have crashed since the last run. */
@@ -162,15 +160,14 @@ final class TestRuns {
   void started() {
     Map<String, Long> startNanos = exits.watchRunning(waitedAtStartNanos);
     // A service may have been starting while this copy waited, and no wait must shrink by that.
-    listener
-        .coordinator()
+    coordinator
         .firstBaseline()
         .ifPresent(
             first ->
                 startNanos.replaceAll(
                     (name, own) -> Math.max(own, first.startNanos().getOrDefault(name, 0L))));
     baseline = Optional.of(new Baseline(lastRunNanos, startNanos));
-    listener.started(baseline.get());
+    coordinator.tell(new CopyEvent.Started(baseline.get()));
   }
 
   boolean hasStarted() {
@@ -186,7 +183,7 @@ final class TestRuns {
    * container, so the service that runs the tests stays up if there are others. Tests on the host
    * may enter any container, so they find idle ones.
    */
-  void runWhileDown(Consumer<RecoveryResult> then) {
+  RecoveryResult runWhileDown() {
     List<String> running =
         containers.statuses().stream()
             .filter(each -> each.life() != Containers.Life.STOPPED)
@@ -200,8 +197,7 @@ final class TestRuns {
     if (suite.runsOnHost()) {
       containers.leaveIdle(stopped);
     }
-    trial
-        .scheduler()
-        .execute(() -> run(Urgency.USUAL, run -> then.accept(ControlRule.whileDown(run, stopped))));
+    copy.sleepUntil(copy.now()); // The loop first takes note of the kills.
+    return ControlRule.whileDown(run(), stopped);
   }
 }

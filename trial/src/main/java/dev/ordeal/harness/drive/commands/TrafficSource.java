@@ -1,9 +1,14 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.Coordinator;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.TrafficNote;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
@@ -13,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 
 /**
  * Makes the traffic of one copy of a stack from its tests, and makes it anew when its requests are
@@ -35,7 +40,7 @@ final class TrafficSource {
           Optional.of(TrafficMode.TESTS),
           TrafficNote.ofTests("none of their requests can be repeated").words());
 
-  private final RunningTrial trial;
+  private final RunningCopy copy;
   private final TestRuns runs;
   private final Coordinator coordinator;
   private Optional<TrafficRecorder> recorder = Optional.empty();
@@ -43,11 +48,11 @@ final class TrafficSource {
   private long recordedNanos;
   private int runsAtRecording;
 
-  /** The error of the last run of a new recording, or of the run beside its traffic. */
-  private Optional<String> errorAtRenewal = Optional.empty();
+  /** The result of tests that have failed without a fault since the traffic began. */
+  private Optional<RecoveryResult> harm = Optional.empty();
 
-  TrafficSource(RunningTrial trial, TrafficMode mode, TestRuns runs, Coordinator coordinator) {
-    this.trial = trial;
+  TrafficSource(RunningCopy copy, TrafficMode mode, TestRuns runs, Coordinator coordinator) {
+    this.copy = copy;
     this.runs = runs;
     this.coordinator = coordinator;
     if (mode.repeatsRequests()) {
@@ -55,19 +60,9 @@ final class TrafficSource {
     }
   }
 
-  private long now() {
-    return trial.scheduler().now();
-  }
-
   /** Returns what must hear of the runs of the tests, until the traffic has begun. */
   Optional<TrafficRecorder> recorder() {
     return recorder;
-  }
-
-  /** Forgets the recorded runs, so that no traffic is made of them. */
-  void skip() {
-    recorder.ifPresent(TrafficRecorder::finish);
-    recorder = Optional.empty();
   }
 
   /** Returns the traffic, while it is sent. */
@@ -75,57 +70,102 @@ final class TrafficSource {
     return traffic.filter(Traffic::isSending);
   }
 
-  /** Says why the tests can no longer judge this copy, if its traffic may be the cause. */
-  Optional<String> harm() {
+  /** Sets what may be sent again, until repeated reads seem to lead outside. */
+  void allow(TrafficMode allowed, EgressCheck egress) {
+    runs.resender().setMode(allowed);
+    if (allowed.repeatsRequests()) {
+      egress.watchReads(
+          runs.tests()::isRunning,
+          to -> {
+            stop();
+            runs.resender().setMode(TrafficMode.TESTS);
+            tell(
+                TrafficNote.ofTests(
+                    "their repeated reads may have caused the connections from " + to.words()));
+          });
+    }
+  }
+
+  private void tell(TrafficNote note) {
+    coordinator.tell(new CopyEvent.Sends(note));
+  }
+
+  /** Returns why the tests can no longer judge this copy, if its traffic may be the cause. */
+  Optional<RecoveryResult> harm() {
     return traffic
         .filter(Traffic::isRateLimited)
         .map(
             any ->
-                "The requests that Ordeal repeats have hit a rate limit, which may also stop the tests. To send no such requests, add --set traffic=tests.")
-        .or(() -> errorAtRenewal.map(TrafficSource::failedBeside));
+                blamed(
+                    "The requests that Ordeal repeats have hit a rate limit, which may also stop the tests. To send no such requests, add --set traffic=tests."))
+        .or(() -> harm);
   }
 
-  static String failedBeside(String error) {
-    return "The tests failed while Ordeal was repeating their requests: " + error + ".";
+  private static RecoveryResult blamed(String words) {
+    return RecoveryResult.of(Outcome.UNUSABLE_TESTS, words, OtherCause.TRAFFIC);
   }
 
-  /**
-   * Begins the traffic of the recorded runs, and runs the tests beside it.
-   *
-   * @param then hears that run, if there was any traffic
-   */
-  void begin(Consumer<Optional<Observation>> then) {
+  private void failedBeside(Observation run) {
+    harm =
+        Optional.of(
+            runs.passAgain()
+                ? ControlRule.flaky(run)
+                : blamed(
+                    "The tests failed while Ordeal was repeating their requests: "
+                        + run.problem()
+                        + "."));
+  }
+
+  /** Stops the traffic beside which the tests keep failing, and blames it if they then pass. */
+  void blameIfTestsPassWithout(Duration limit) {
+    if (sending().isEmpty()) {
+      return;
+    }
+    stop();
+    for (long until = copy.now() + limit.toNanos(); copy.now() < until; ) {
+      if (runs.passAgain()) {
+        harm =
+            Optional.of(
+                blamed(
+                    "The tests failed while Ordeal was repeating their requests, and passed once it had stopped."));
+        return;
+      }
+    }
+  }
+
+  /** Begins the traffic of a fresh copy, and makes sure that the tests pass beside it. */
+  void start() {
+    if (!coordinator.wantsTraffic()) {
+      recorder.ifPresent(TrafficRecorder::finish);
+      recorder = Optional.empty();
+    }
+    long beganNanos = copy.now();
+    begin().ifPresent(run -> runs.ranBesideTraffic(run, copy.now() - beganNanos));
+    if (harm.isPresent()) {
+      throw new NoVerdict(harm.get());
+    }
+  }
+
+  /** Begins the traffic of the recorded runs, and returns a run beside it if there is any. */
+  private Optional<Observation> begin() {
     Optional<String> obstacle = recorder.flatMap(this::make);
     recorder = Optional.empty();
     if (traffic.isEmpty()) {
-      obstacle.map(TrafficNote::ofTests).ifPresent(coordinator::sends);
-      then.accept(Optional.empty());
-      return;
+      obstacle.map(TrafficNote::ofTests).ifPresent(this::tell);
+      return Optional.empty();
     }
-    recordedNanos = now();
+    recordedNanos = copy.now();
     runsAtRecording = runs.tests().runs();
     Traffic made = traffic.get();
-    made.begin(
-        isSending -> {
-          coordinator.sends(isSending ? made.note() : UNREPEATABLE);
-          runs.run(
-              Urgency.USUAL,
-              run -> {
-                if (isSending && run.isGood()) {
-                  confirm(made, () -> then.accept(Optional.of(run)));
-                } else {
-                  then.accept(Optional.of(run));
-                }
-              });
-        });
-  }
-
-  private void confirm(Traffic made, Runnable then) {
-    made.confirm(
-        isSending -> {
-          coordinator.sends(isSending ? made.note() : UNREPEATABLE);
-          then.run();
-        });
+    boolean isSending = made.begin();
+    tell(isSending ? made.note() : UNREPEATABLE);
+    Observation run = runs.run();
+    if (!run.isGood()) {
+      failedBeside(run);
+    } else if (isSending) {
+      tell(made.confirm() ? made.note() : UNREPEATABLE);
+    }
+    return Optional.of(run);
   }
 
   /** Makes the traffic, or says why there is none. */
@@ -145,45 +185,24 @@ final class TrafficSource {
       return Optional.of("Ordeal cannot send their requests again: " + e.getMessage());
     }
     traffic =
-        Optional.of(
-            new Traffic(
-                both.get().earlier(),
-                both.get().later(),
-                runs.resender(),
-                trial.scheduler()::execute,
-                trial.scheduler()::now));
+        Optional.of(new Traffic(both.get().earlier(), both.get().later(), runs.resender(), copy));
     return Optional.empty();
   }
 
   /** Records the tests again, and begins the traffic of those runs. */
-  void renew(Runnable then) {
+  void renew() {
     stop();
-    recorder = Optional.of(new TrafficRecorder(runs.recorder()));
-    record(
-        recorder.get(),
-        MOST_RUNS,
-        () ->
-            begin(
-                beside -> {
-                  beside.ifPresent(run -> errorAtRenewal = run.testError());
-                  then.run();
-                }));
-  }
-
-  private void record(TrafficRecorder recording, int count, Runnable then) {
-    if (recording.isComplete() || count == 0) {
-      then.run();
-      return;
+    TrafficRecorder recording = new TrafficRecorder(runs.recorder());
+    recorder = Optional.of(recording);
+    for (int count = 1; count <= MOST_RUNS && !recording.isComplete(); count++) {
+      recording.prepare();
+      Observation run = runs.run(Urgency.USUAL, recording::runBegins);
+      recording.ran(run);
+      if (count == MOST_RUNS && !run.isGood()) {
+        failedBeside(run);
+      }
     }
-    recording.prepare();
-    runs.run(
-        Urgency.USUAL,
-        recording::runBegins,
-        run -> {
-          recording.ran(run);
-          errorAtRenewal = run.testError();
-          record(recording, count - 1, then);
-        });
+    begin();
   }
 
   /**
@@ -191,54 +210,22 @@ final class TrafficSource {
    * room for newer data. So the same read of a new run must keep its answer for as long, and
    * through as many runs of the tests, without a fault.
    */
-  void findLostReads(Duration limit, Consumer<List<String>> then) {
-    if (traffic.isEmpty()) {
-      then.accept(List.of());
-      return;
+  List<String> findLostReads(Duration limit) {
+    Optional<Traffic> old = traffic;
+    if (old.isEmpty() || old.get().readAgain().lost().isEmpty()) {
+      return List.of();
     }
-    Traffic old = traffic.get();
-    old.readAgain(
-        first -> {
-          if (first.lost().isEmpty()) {
-            then.accept(List.of());
-            return;
-          }
-          long age = Math.max(now() - recordedNanos, Math.min(limit.toNanos(), RETURN_NANOS));
-          int count = Math.min(MOST_CONTROL_RUNS, runs.tests().runs() - runsAtRecording);
-          renew(() -> runUntil(now() + age, Math.max(1, count), () -> compare(old, then)));
-        });
-  }
-
-  private void runUntil(long untilNanos, int count, Runnable then) {
-    if (count == 0) {
-      then.run();
-      return;
+    long age = Math.max(copy.now() - recordedNanos, Math.min(limit.toNanos(), RETURN_NANOS));
+    int count = Math.min(MOST_CONTROL_RUNS, runs.tests().runs() - runsAtRecording);
+    renew();
+    long untilNanos = copy.now() + age;
+    for (int left = Math.max(1, count); left > 0; left--) {
+      copy.sleepUntil(copy.now() + Math.max(0, untilNanos - copy.now()) / left);
+      runs.run();
     }
-    trial
-        .scheduler()
-        .schedule(
-            now() + Math.max(0, untilNanos - now()) / count,
-            () -> runs.run(Urgency.USUAL, any -> runUntil(untilNanos, count - 1, then)));
-  }
-
-  private void compare(Traffic old, Consumer<List<String>> then) {
-    if (traffic.isEmpty()) {
-      then.accept(List.of());
-      return;
-    }
-    traffic
-        .get()
-        .readAgain(
-            control ->
-                old.readAgain(
-                    last -> {
-                      Map<Call.Request, String> lost = last.lost();
-                      then.accept(
-                          lost.keySet().stream()
-                              .filter(control.kept()::contains)
-                              .map(lost::get)
-                              .toList());
-                    }));
+    Set<Call.Request> kept = traffic.map(control -> control.readAgain().kept()).orElse(Set.of());
+    Map<Call.Request, String> lost = kept.isEmpty() ? Map.of() : old.get().readAgain().lost();
+    return lost.keySet().stream().filter(kept::contains).map(lost::get).toList();
   }
 
   void stop() {

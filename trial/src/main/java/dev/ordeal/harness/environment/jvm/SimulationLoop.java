@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.jvm;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.machine.MachineWorld;
 import dev.ordeal.simulator.Simulation;
+import java.util.function.BooleanSupplier;
 
 /** Runs a trial in the virtual time of a simulation. */
 final class SimulationLoop implements TrialLoop, MachineWorld {
@@ -53,6 +54,12 @@ final class SimulationLoop implements TrialLoop, MachineWorld {
       throw new IllegalStateException(
           "no events are left in the simulation, but it was not stopped");
     }
+  }
+
+  @Override
+  public boolean runUntil(BooleanSupplier isDone) {
+    simulation.runUntil(isDone);
+    return !simulation.isStopped() && isDone.getAsBoolean();
   }
 
   @Override

@@ -6,72 +6,103 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
+import org.brotli.dec.BrotliInputStream;
 
 /**
  * The parts of an HTTP answer that can be compared between runs.
  *
  * @param tokens the words and numbers of its {@code Location} and its body
  * @param isWhole whether its length says that nothing is missing
+ * @param isRead false if it is too long for Ordeal or in an unknown encoding, so that a token that
+ *     it seems to lack may still be in it
  */
-public record Answer(int status, List<String> tokens, boolean isWhole) {
-  private static final int MOST_BYTES = 1 << 19;
+public record Answer(int status, List<String> tokens, boolean isWhole, boolean isRead) {
+  /** The taps record no more of an answer than this. */
+  public static final int MOST_BYTES = 256 << 10;
+
   private static final int HEX = 16;
+
+  /** Answers with a status of 1xx only precede the real one. */
+  private static final String INTERIM = "(?:HTTP/1\\.1 10[023](?>.*?\\r\\n\\r\\n))*+";
+
+  private static final Pattern ONLY_INTERIM = Pattern.compile("(?s)" + INTERIM);
   private static final Pattern HEAD =
-      Pattern.compile("(?s)^HTTP/1\\.\\d ([2-5]\\d\\d)(.*?\\r\\n)\\r\\n");
+      Pattern.compile("(?s)" + INTERIM + "HTTP/1\\.\\d ([2-5]\\d\\d)(.*?\\r\\n)\\r\\n");
   private static final Pattern CHUNK = Pattern.compile("\\G\\s*+(\\p{XDigit}{1,7})[^\\n]*+\\n");
   private static final Pattern TOKEN = Pattern.compile("\\w++(?:[.:-]\\w++)*+");
 
   /** An id or a time has digits, or capitals in its middle. */
-  private static final Pattern WORD =
-      Pattern.compile("[A-Z_.:-]{1,40}+|[A-Z]?[a-z_.:-]{1,40}+(?:[A-Z][a-z_.:-]{2,20}+){0,4}+");
+  private static final Predicate<String> IS_WORD =
+      Pattern.compile("[A-Z_.:-]{1,40}+|[A-Z]?[a-z_.:-]{1,40}+(?:[A-Z][a-z_.:-]{2,20}+){0,4}+")
+          .asMatchPredicate();
 
   /** Returns whether these bytes are an HTTP answer whose length says that nothing is missing. */
   public static boolean isWhole(String bytes) {
     Matcher head = HEAD.matcher(bytes);
-    if (!head.find()) {
-      return false;
-    }
+    return head.lookingAt() && isWhole(bytes, head);
+  }
+
+  private static boolean isWhole(String bytes, Matcher head) {
     return header(head.group(2), "transfer-encoding").isPresent()
-        ? bytes.endsWith("0\r\n\r\n")
+        ? bytes.length() > head.end() && bytes.endsWith("\n0\r\n\r\n")
         : header(head.group(2), "content-length")
             .map(length -> length.equals(Integer.toString(bytes.length() - head.end())))
             .orElse(List.of("204", "304").contains(head.group(1)));
   }
 
-  /** Reads an answer, unless it is no HTTP or has an encoding that Java does not know. */
+  /** Returns whether these bytes only announce an answer. */
+  static boolean isInterim(byte[] bytes) {
+    return bytes.length > 0 && ONLY_INTERIM.matcher(new String(bytes, ISO_8859_1)).matches();
+  }
+
+  /** Reads an answer, unless it is no HTTP. */
   public static Optional<Answer> of(byte[] bytes) {
     String text = new String(bytes, ISO_8859_1);
     Matcher head = HEAD.matcher(text);
-    if (!head.find()) {
+    if (!head.lookingAt()) {
       return Optional.empty();
     }
-    int status = Integer.parseInt(head.group(1));
     String headers = head.group(2);
     String raw = text.substring(head.end());
-    boolean isChunked = header(headers, "transfer-encoding").isPresent();
-    String location = header(headers, "location").orElse("");
-    return decoded(isChunked ? unchunked(raw) : raw, header(headers, "content-encoding"))
-        .map(body -> tokensOf(location + " " + body))
-        .map(tokens -> new Answer(status, tokens, isWhole(text)));
+    Optional<String> body =
+        decoded(
+            header(headers, "transfer-encoding").isPresent() ? unchunked(raw) : raw,
+            header(headers, "content-encoding").orElse("identity"));
+    return Optional.of(
+        new Answer(
+            Integer.parseInt(head.group(1)),
+            tokensOf(header(headers, "location").orElse("") + " " + body.orElse("")),
+            isWhole(text, head),
+            bytes.length < MOST_BYTES
+                && body.filter(all -> all.length() < MOST_BYTES).isPresent()));
   }
 
   static List<String> tokensOf(String text) {
     return TOKEN.matcher(text).results().map(MatchResult::group).toList();
   }
 
+  /** Returns a header's value. Each line of the headers follows a line break, and ends with one. */
   private static Optional<String> header(String headers, String name) {
-    Matcher line = Pattern.compile("(?im)^" + name + ":(.*)$").matcher(headers);
-    return line.find() ? Optional.of(line.group(1).strip()) : Optional.empty();
+    int at = headers.toLowerCase(Locale.ROOT).indexOf("\n" + name + ":");
+    return at < 0
+        ? Optional.empty()
+        : Optional.of(
+            headers.substring(at + name.length() + 2, headers.indexOf('\n', at + 1)).strip());
   }
 
   private static String unchunked(String raw) {
@@ -85,26 +116,36 @@ public record Answer(int status, List<String> tokens, boolean isWhole) {
     return body.toString();
   }
 
-  private static Optional<String> decoded(String body, Optional<String> encoding) {
-    if (encoding.isEmpty()) {
-      return Optional.of(body);
-    }
-    if (!List.of("gzip", "deflate").contains(encoding.get())) {
-      return Optional.empty();
+  private static Optional<String> decoded(String body, String encoding) {
+    if (!List.of("gzip", "deflate", "br").contains(encoding)) {
+      return Optional.of(body).filter(any -> encoding.equals("identity"));
     }
     InputStream packed = new ByteArrayInputStream(body.getBytes(ISO_8859_1));
     ByteArrayOutputStream plain = new ByteArrayOutputStream();
     try (InputStream in =
-        encoding.get().equals("gzip")
-            ? new GZIPInputStream(packed)
-            : new InflaterInputStream(packed)) {
+        switch (encoding) {
+          case "gzip" -> new GZIPInputStream(packed);
+          case "br" -> Brotli.decoding(packed);
+          default -> new InflaterInputStream(packed);
+        }) {
       for (int next = in.read(); next >= 0 && plain.size() < MOST_BYTES; next = in.read()) {
         plain.write(next);
       }
     } catch (IOException cutOff) {
-      // Only the beginning of a long answer is recorded, and it serves as well.
+      // Only the beginning of a long answer is recorded.
+    } catch (NoClassDefFoundError withoutLibrary) {
+      return Optional.empty();
     }
     return Optional.of(plain.toString(ISO_8859_1));
+  }
+
+  /** Stands apart, since its library is optional. */
+  private static final class Brotli {
+    private Brotli() {}
+
+    static InputStream decoding(InputStream packed) throws IOException {
+      return new BrotliInputStream(packed);
+    }
   }
 
   boolean isServerError() {
@@ -118,7 +159,24 @@ public record Answer(int status, List<String> tokens, boolean isWhole) {
 
   /** Returns the tokens that are unlikely to be ids or times. */
   public Set<String> words() {
-    return tokens.stream().filter(WORD.asMatchPredicate()).collect(Collectors.toSet());
+    return tokens.stream().filter(IS_WORD).collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns whether it is a list like an earlier answer, whose items others may have pushed out:
+   * the word that the earlier one repeats most, such as a key of each item, comes at least as
+   * often.
+   */
+  public boolean isListLike(Answer earlier) {
+    return earlier.tokens.stream()
+        .filter(IS_WORD)
+        .collect(Collectors.groupingBy(word -> word, TreeMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .max(Map.Entry.comparingByValue())
+        .filter(most -> most.getValue() > 1)
+        .filter(most -> Collections.frequency(tokens, most.getKey()) >= most.getValue())
+        .isPresent();
   }
 
   /**

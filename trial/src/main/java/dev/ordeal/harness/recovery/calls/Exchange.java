@@ -25,6 +25,7 @@ public final class Exchange implements CallTaps.Observer {
   /** The service that received the request, and each service that was called on its behalf. */
   private final Set<String> services = new HashSet<>();
 
+  private Optional<Answer> parsed = Optional.empty();
   private boolean isWhole;
   private boolean hasEnded;
   private boolean isClosed;
@@ -62,9 +63,11 @@ public final class Exchange implements CallTaps.Observer {
     return service;
   }
 
-  /** Returns the words and numbers of the request and of its answer. */
+  /** Returns the words and numbers of the request's path and body, and of its answer. */
   public Set<String> tokens() {
-    Set<String> all = new HashSet<>(Answer.tokensOf(sent.toString(ISO_8859_1)));
+    String text = sent.toString(ISO_8859_1);
+    Set<String> all = new HashSet<>(Answer.tokensOf(text.lines().findFirst().orElse("")));
+    all.addAll(Answer.tokensOf(text.substring(Math.max(0, text.indexOf("\r\n\r\n")))));
     answer().map(Answer::tokens).ifPresent(all::addAll);
     return all;
   }
@@ -86,8 +89,13 @@ public final class Exchange implements CallTaps.Observer {
     return hasEnded;
   }
 
-  public Optional<Answer> answer() {
-    return Answer.of(answer.toByteArray());
+  public synchronized Optional<Answer> answer() {
+    parsed = parsed.or(() -> Answer.of(answer.toByteArray()));
+    return parsed;
+  }
+
+  synchronized Set<String> services() {
+    return Set.copyOf(services);
   }
 
   synchronized boolean involves(String caller) {
@@ -109,7 +117,8 @@ public final class Exchange implements CallTaps.Observer {
 
   @Override
   public synchronized void answered(byte[] bytes) {
-    hasEnded = true;
+    hasEnded |= !Answer.isInterim(bytes);
+    parsed = Optional.empty();
     if (freeBytes.addAndGet(-bytes.length) >= 0) {
       answer.writeBytes(bytes);
     }

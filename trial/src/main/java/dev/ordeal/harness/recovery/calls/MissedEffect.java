@@ -29,20 +29,25 @@ public final class MissedEffect {
     this.read = read;
     this.usual = usual;
     missed = read.answer().orElseThrow();
-    lookedUsual = usual.isUsual(read);
+    lookedUsual = !usual.isLacking(read.request(), missed);
   }
 
-  /** Looks at a run that has failed. It finds nothing if the tests have got an honest error. */
+  /**
+   * Looks at a run that has failed. It finds nothing if the tests have got an honest error, or have
+   * read what they wrote.
+   */
   public static Optional<MissedEffect> in(RecordedRun run, UsualAnswers usual) {
     List<Exchange> all = run.requests();
     return run.hit()
         .flatMap(hit -> writeOf(hit, all))
         .filter(write -> !write.isRead() && write.isRepeatable() && usual.isUsual(write))
+        .filter(write -> write.answer().filter(Answer::isRead).isPresent())
         .flatMap(
             write ->
                 readAmong(all.subList(all.indexOf(write) + 1, all.size()), usual)
                     .filter(read -> read.isRepeatable() && read.answer().isPresent())
-                    .map(read -> new MissedEffect(write, read, usual)));
+                    .map(read -> new MissedEffect(write, read, usual)))
+        .filter(effect -> !effect.lookedUsual || !effect.showsWrite(effect.missed));
   }
 
   /** A worker's call belongs to no request, and may do the work of the last write. */
@@ -69,6 +74,20 @@ public final class MissedEffect {
 
   private static Optional<Exchange> last(List<Exchange> some) {
     return some.stream().reduce((earlier, next) -> next);
+  }
+
+  private boolean showsWrite(Answer answer) {
+    return usual.missingValues(write, read.request(), answer).stream()
+        .anyMatch(count -> count <= 0);
+  }
+
+  /**
+   * Returns whether the read lacks what was written. Otherwise it looks as it always does, and the
+   * tests may have failed for another reason, such as a limit of latency.
+   */
+  public boolean isEvident() {
+    return !lookedUsual
+        || (missed.isRead() && usual.missingValues(write, read.request(), missed).isPresent());
   }
 
   public Exchange write() {
@@ -107,7 +126,8 @@ public final class MissedEffect {
     }
     Answer now = later.get(later.size() - 1);
     if (lookedUsual) {
-      return later.size() >= 2 && now.status() == missed.status() && hasOtherValues();
+      return now.status() == missed.status()
+          && (showsWrite(now) || (later.size() >= 2 && hasOtherValues()));
     }
     return now.status() != missed.status()
         || usual.isUsual(read.request(), now)
@@ -139,6 +159,8 @@ public final class MissedEffect {
         .formatted(
             read.request().words(),
             missed.status(),
-            lookedUsual || missed.status() >= 300 ? "" : " without its usual content");
+            lookedUsual
+                ? isEvident() ? " without the written value" : " as usual"
+                : missed.status() >= 300 ? "" : " without its usual content");
   }
 }

@@ -53,6 +53,7 @@ public final class RecordedRun implements CallTaps.Listener {
   /** Ends each call that waits for {@link #release}. */
   private final List<Runnable> held = new ArrayList<>();
 
+  private Runnable whenFull = () -> {};
   private boolean hasAimed;
   private boolean allowsResends = true;
   private Optional<Hit> hit = Optional.empty();
@@ -114,6 +115,9 @@ public final class RecordedRun implements CallTaps.Listener {
             positions.merge(exchange.map(Exchange::request), 1, Integer::sum),
             beginning.length);
     calls.add(call);
+    if (isFull()) {
+      whenFull.run();
+    }
     if (handle.isFirst()) {
       connections.merge(call.inRun().pair(), 1, Integer::sum);
     }
@@ -125,21 +129,15 @@ public final class RecordedRun implements CallTaps.Listener {
   }
 
   private Action aimAt(SeenCall call, CallTaps.Handle handle, CallFault way) {
-    return switch (way) {
-      case DROP_CALL -> {
-        noteHit(call);
-        yield Action.RESET;
-      }
-      case DROP_REPLY -> {
-        call.whenAnswered(() -> noteHit(call));
-        yield Action.DROP_REPLY;
-      }
-      case HOLD_REPLY -> {
+    switch (way.moment()) {
+      case AT_CALL -> noteHit(call);
+      case AT_REPLY -> call.whenAnswered(() -> noteHit(call));
+      case FROM_REPLY_ON -> {
         held.add(handle::end);
         call.whenAnswered(() -> noteHold(call));
-        yield Action.HOLD_REPLY;
       }
-    };
+    }
+    return Action.of(way);
   }
 
   private synchronized void noteHit(SeenCall call) {
@@ -219,6 +217,15 @@ public final class RecordedRun implements CallTaps.Listener {
     return open.stream().anyMatch(Exchange::isRead) ? Egress.Request.READ : Egress.Request.WRITE;
   }
 
+  /** Sets what runs, in the thread of a tap, once no further call is looked at. */
+  public synchronized void whenFull(Runnable action) {
+    whenFull = action;
+  }
+
+  public synchronized Optional<SeenCall> find(Predicate<SeenCall> target) {
+    return calls.stream().filter(target).findFirst();
+  }
+
   public synchronized boolean isFull() {
     return calls.size() >= MOST;
   }
@@ -256,6 +263,11 @@ public final class RecordedRun implements CallTaps.Listener {
 
   public synchronized List<Exchange> requests() {
     return List.copyOf(requests);
+  }
+
+  /** Returns the services that a request has reached; empty if no call was seen at all. */
+  public synchronized Optional<Set<String>> reachedBy(Exchange request) {
+    return Optional.of(request.services()).filter(any -> !calls.isEmpty());
   }
 
   synchronized List<SeenCall> calls() {

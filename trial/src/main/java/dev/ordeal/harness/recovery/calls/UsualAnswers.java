@@ -1,9 +1,13 @@
 package dev.ordeal.harness.recovery.calls;
 
 import dev.ordeal.harness.walk.Call;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -14,6 +18,8 @@ public final class UsualAnswers {
   private static final int MOST_WORDS = 20_000;
 
   private final Map<Call.Request, Samples> samples = new HashMap<>();
+
+  private final Deque<RecordedRun> latest = new ArrayDeque<>();
 
   /** The answers to one request. */
   private static final class Samples {
@@ -42,15 +48,22 @@ public final class UsualAnswers {
       return answer.words().stream().filter(word -> !words.contains(word)).count();
     }
 
+    boolean isLacking(Answer answer) {
+      return !statuses.contains(answer.status())
+          || (answer.isRead() && !answer.pairs().containsAll(always));
+    }
+
     boolean fits(Answer answer) {
-      return statuses.contains(answer.status())
-          && answer.pairs().containsAll(always)
-          && newWords(answer) <= mostNewWords;
+      return !isLacking(answer) && newWords(answer) <= mostNewWords;
     }
   }
 
   /** Learns from a run that has passed. */
   public void learn(RecordedRun run) {
+    latest.add(run);
+    if (latest.size() > 2) {
+      latest.remove();
+    }
     for (Exchange each : run.requests()) {
       each.answer()
           .filter(any -> samples.size() < RecordedRun.MOST || knows(each.request()))
@@ -66,6 +79,46 @@ public final class UsualAnswers {
 
   boolean isUsual(Call.Request request, Answer answer) {
     return knows(request) && samples.get(request).fits(answer);
+  }
+
+  /** Returns whether an answer has another status than usual, or lacks what it always has. */
+  boolean isLacking(Call.Request request, Answer answer) {
+    return samples.get(request).isLacking(answer);
+  }
+
+  /**
+   * Returns how many more values of its write a read usually shows than this answer does; empty if
+   * it usually shows none. A value is a token that the write of another run does not have.
+   */
+  OptionalInt missingValues(Exchange write, Call.Request read, Answer answer) {
+    return latest.stream()
+        .flatMapToInt(run -> missingValues(write, read, answer, run).stream())
+        .min();
+  }
+
+  private static OptionalInt missingValues(
+      Exchange write, Call.Request read, Answer answer, RecordedRun usual) {
+    Set<String> written = find(usual, write.request()).map(Exchange::tokens).orElse(Set.of());
+    int shown =
+        find(usual, read)
+            .flatMap(Exchange::answer)
+            .map(earlier -> shown(earlier, written, write.tokens()))
+            .orElse(0);
+    return shown == 0
+        ? OptionalInt.empty()
+        : OptionalInt.of(shown - shown(answer, write.tokens(), written));
+  }
+
+  private static int shown(Answer answer, Set<String> written, Set<String> ofOtherRun) {
+    return (int)
+        answer.tokens().stream()
+            .distinct()
+            .filter(token -> written.contains(token) && !ofOtherRun.contains(token))
+            .count();
+  }
+
+  private static Optional<Exchange> find(RecordedRun run, Call.Request request) {
+    return run.requests().stream().filter(each -> each.request().equals(request)).findFirst();
   }
 
   public boolean isUsual(Exchange exchange) {

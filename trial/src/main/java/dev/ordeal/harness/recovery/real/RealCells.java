@@ -1,16 +1,19 @@
 package dev.ordeal.harness.recovery.real;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.ServiceFault;
+import dev.ordeal.harness.recovery.table.TablePlan;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import dev.ordeal.report.search.RecoveryTable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -23,8 +26,21 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Chooses what a search of real copies tries: the cells of its table in their order, and calls. */
-public final class RealCells {
+/**
+ * Chooses what a search of real copies tries: the cells of its table in their order, and calls.
+ *
+ * @param shard its number among the shards, from 1
+ * @param most how many cells, and how many ways to break a call, it may try
+ * @param notes hears what the table leaves out
+ */
+public record RealCells(
+    ExplorationSpace space,
+    int shard,
+    int shards,
+    long most,
+    Optional<Duration> timeLimit,
+    Consumer<String> notes)
+    implements TablePlan {
   private static final Set<ServiceFault> SIMULATED =
       EnumSet.of(ServiceFault.POWER, ServiceFault.FULL_DISK);
   private static final Set<ServiceFault> OF_NETWORK =
@@ -52,13 +68,21 @@ public final class RealCells {
           ServiceFault.EVICTION,
           ServiceFault.CONTAINER_KILL);
 
-  private RealCells() {}
+  @Override
+  public Duration recoveryLimit() {
+    return space.workload().settings().get(CommandWorkload.RECOVERY_LIMIT);
+  }
+
+  @Override
+  public Duration startLimit() {
+    return space.workload().settings().get(CommandWorkload.SETUP_LIMIT);
+  }
 
   /**
    * Returns the cells of a shard: column by column, and first the services that most others need.
    */
-  public static RecoveryTrials of(
-      ExplorationSpace space, RealStack target, int shard, int shards, Consumer<String> notes) {
+  @Override
+  public RecoveryTrials table(RealStack target) {
     RecoveryTrials all =
         RecoveryTrials.of(
                 target,
@@ -136,17 +160,16 @@ public final class RealCells {
 
   /**
    * Returns the first cells of a table, the most telling first. More can get stuck after a fault of
-   * a service that others need.
-   *
-   * @param hasTimeLimit whether the cells that a pass needs must come before all others
+   * a service that others need. With a time limit, the cells that a pass needs come before all
+   * others.
    */
-  public static List<Cell> inOrder(
-      RecoveryTrials trials, RealStack stack, long most, boolean hasTimeLimit) {
+  @Override
+  public List<Cell> order(RecoveryTrials trials, RealStack stack) {
     Predicate<Cell> isUnneeded = cell -> stack.dependents(cell.service().name()) == 0;
     Predicate<Cell> canWait =
         cell ->
             !isMain(cell.fault())
-                && (hasTimeLimit
+                && (timeLimit.isPresent()
                     || (isUnneeded.test(cell)
                         && cell.fault().group() == ServiceFault.Group.OTHER_ADDRESS));
     return trials.cells().stream()
@@ -163,8 +186,8 @@ public final class RealCells {
    * Returns what picks a shard's ways to break a call, if the search breaks calls. Each shard
    * learns the calls by itself, so a fault's shard must not depend on the others.
    */
-  public static Optional<UnaryOperator<List<BreakCall>>> calls(
-      ExplorationSpace space, RealStack target, int shard, int shards, long most) {
+  @Override
+  public Optional<UnaryOperator<List<BreakCall>>> calls(RealStack target) {
     List<String> faulted = faulted(target);
     List<String> callers =
         ServicesTarget.servicesOf(target).stream().map(ServicesTarget.Service::name).toList();

@@ -10,18 +10,14 @@ import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Coordinator;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.Patience;
-import dev.ordeal.harness.recovery.RecoveryListener;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialLifecycle;
 import dev.ordeal.harness.runner.TrialScript;
-import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
@@ -40,55 +36,24 @@ import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** One real start of a stack, in which it takes the steps of a scenario. Its own tests judge it. */
-public final class RealTrial implements Walk, TrialListener, RecoveryListener {
+public final class RealTrial implements Walk, TrialListener, Coordinator.OfWalk {
   /** The file of a run with the output of the tests that its verdict quotes. */
   static final String TESTS_LOG = "tests.log";
 
-  /** Hears where a trial is, and may choose its steps. */
-  public interface Guide extends RecoveryListener {
-    void say(String words);
-
-    /** Hears what the trial waits for. */
-    void working(String activity);
-
-    /** Returns the steps to take. They must need no other faults than the scenario's. */
-    default Walk.Steps steps(Scenario scenario) {
-      Deque<WalkStep> rest = new ArrayDeque<>(scenario.steps());
-      return () -> Optional.ofNullable(rest.poll());
-    }
-  }
-
-  /**
-   * How a trial ended.
-   *
-   * @param run empty if the stack has not started
-   */
-  public record Ended(RecoveryResult result, boolean tookEffect, Optional<TrialResult> run) {
-    public Optional<Failure> failure() {
-      return run.flatMap(each -> Failure.of(each.violations(), each.verdict()));
-    }
-  }
-
   private final Scenario scenario;
-  private final Guide guide;
-  private final RealStack.Copies copies;
-  private final List<RecoveryResult> results = new ArrayList<>();
-
+  private final Walk.Steps steps;
+  private final Coordinator coordinator;
   private Optional<Path> directory = Optional.empty();
 
-  private boolean tookEffect;
-
-  private RealTrial(Scenario scenario, Guide guide, RealStack.Copies copies) {
-    this.copies = copies;
+  private RealTrial(Scenario scenario, Walk.Steps steps, Coordinator coordinator) {
     this.scenario = scenario;
-    this.guide = guide;
+    this.steps = steps;
+    this.coordinator = coordinator;
   }
 
   /** Reads a scenario of a stack with tests, wherever it was recorded. */
@@ -110,7 +75,7 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
         : real;
   }
 
-  private static boolean beginsWithCalls(Scenario scenario) {
+  static boolean beginsWithCalls(Scenario scenario) {
     return scenario.steps().stream().limit(1).anyMatch(WalkStep.OfCalls.class::isInstance);
   }
 
@@ -124,7 +89,18 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
             .plan());
   }
 
-  static Ended run(Scenario scenario, Guide guide, RealStack.Copies copies)
+  /**
+   * Runs one, and returns its stored run unless the services never came up.
+   *
+   * @param steps they must need no other faults than the scenario's
+   * @param last returns the last result that the coordinator has heard
+   */
+  static Optional<TrialResult> run(
+      Scenario scenario,
+      Walk.Steps steps,
+      Coordinator coordinator,
+      Supplier<Optional<RecoveryResult>> last,
+      RealStack.Copies copies)
       throws TrialException, IOException {
     TestSuite.of(scenario.plan().target())
         .flatMap(suite -> suite.unnamed().or(suite::missingProgram))
@@ -132,10 +108,15 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
             why -> {
               throw new IllegalArgumentException(why);
             });
-    return new RealTrial(scenario, guide, copies).run();
+    RealTrial trial = new RealTrial(scenario, steps, coordinator);
+    Optional<TrialResult> run = trial.run(copies);
+    if (last.get().isPresent()) {
+      trial.keepOutput(last.get().get());
+    }
+    return run;
   }
 
-  private Ended run() throws TrialException, IOException {
+  private Optional<TrialResult> run(RealStack.Copies copies) throws TrialException, IOException {
     TrialScript listed = scenario.script();
     TrialPlan plan =
         scenario
@@ -168,19 +149,11 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
       if (e.kind() != TrialException.Kind.NEVER_READY) {
         throw e;
       }
-      results.add(
-          RecoveryResult.of(
-              RecoveryResult.Outcome.UNUSABLE_TESTS,
-              Phrases.capitalized(e.getMessage()) + ". See " + directory.orElseThrow() + "."));
+      String words = Phrases.capitalized(e.getMessage()) + ". See " + directory.orElseThrow() + ".";
+      coordinator.tell(
+          new CopyEvent.Decided(RecoveryResult.of(Outcome.UNUSABLE_TESTS, words), false));
     }
-    RecoveryResult last = results.get(results.size() - 1);
-    if (!last.details().output().isEmpty()) {
-      keepOutput(
-          last.details().output(),
-          last.outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS
-              && last.details().jobs().isEmpty());
-    }
-    return new Ended(last, tookEffect, run);
+    return run;
   }
 
   /** Names what the steps need of the containers. A restart needs no more than a kill. */
@@ -192,13 +165,23 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
             .toList());
   }
 
-  private void keepOutput(String output, boolean shows) throws IOException {
-    Path file = Files.writeString(directory.orElseThrow().resolve(TESTS_LOG), output + "\n");
-    if (shows) {
-      guide.say(
-          "from the output of the tests, which is in %s:\n%s"
-              .formatted(file, String.join("\n", ErrorLines.of(output)).indent(2).stripTrailing()));
+  private void keepOutput(RecoveryResult last) throws IOException {
+    String output = last.details().output();
+    if (output.isEmpty()) {
+      return;
     }
+    Path file = Files.writeString(directory.orElseThrow().resolve(TESTS_LOG), output + "\n");
+    if (last.outcome() == Outcome.UNUSABLE_TESTS && last.details().jobs().isEmpty()) {
+      coordinator.tell(
+          new CopyEvent.Says(
+              "from the output of the tests, which is in %s:\n%s"
+                  .formatted(
+                      file, String.join("\n", ErrorLines.of(output)).indent(2).stripTrailing())));
+    }
+  }
+
+  private void working(String activity) {
+    coordinator.tell(new CopyEvent.Working(activity));
   }
 
   @Override
@@ -208,21 +191,21 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
 
   @Override
   public void preparing(String step, String detail) {
-    guide.working(step + (detail.isBlank() ? "" : ": " + detail));
+    working(step + (detail.isBlank() ? "" : ": " + detail));
   }
 
   @Override
   public void began(long environmentNanos) {
-    guide.working("running the tests");
+    working("running the tests");
   }
 
   @Override
   public Walk.Steps begin(Walk.Position position) {
-    Walk.Steps steps = guide.steps(scenario);
+
     return () -> {
       Optional<WalkStep> step = steps.next();
       if (step.filter(each -> !(each instanceof WalkStep.OfSuite)).isPresent()) {
-        guide.working("injecting a fault");
+        working("injecting a fault");
       }
       return step;
     };
@@ -240,45 +223,7 @@ public final class RealTrial implements Walk, TrialListener, RecoveryListener {
   }
 
   @Override
-  public void observed(Observation run) {
-
-    guide.working(
-        run.isGood()
-            ? "watching whether the tests keep passing"
-            : "waiting for the tests to pass: %.200s".formatted(run.problem()));
-    guide.observed(run);
-  }
-
-  @Override
-  public void decided(RecoveryResult result, boolean effective) {
-    results.add(result);
-
-    tookEffect |= effective;
-    guide.decided(result, effective);
-  }
-
-  @Override
-  public void started(Baseline baseline) {
-    guide.started(baseline);
-  }
-
-  @Override
-  public void learned(CallMap calls) {
-    guide.learned(calls);
-  }
-
-  @Override
-  public Patience patience() {
-    return guide.patience();
-  }
-
-  @Override
-  public boolean wantsTraffic() {
-    return guide.wantsTraffic() && !beginsWithCalls(scenario);
-  }
-
-  @Override
   public Coordinator coordinator() {
-    return guide.coordinator();
+    return coordinator;
   }
 }

@@ -1,27 +1,47 @@
 package dev.ordeal.harness.recovery.real;
 
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.egress.Destination;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.Coordinator;
+import dev.ordeal.harness.recovery.CopyEvent;
+import dev.ordeal.harness.recovery.EgressNotes;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.walk.WalkStep;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Runs one scenario of a real stack by itself, with the same care for the outside as a search. */
-public final class ScenarioRun implements RealTrial.Guide {
+public final class ScenarioRun implements Coordinator {
+  /**
+   * How a scenario ended.
+   *
+   * @param run empty if the stack has not started
+   */
+  public record Ended(RecoveryResult result, boolean tookEffect, Optional<TrialResult> run) {
+    public Optional<Failure> failure() {
+      return run.flatMap(each -> Failure.of(each.violations(), each.verdict()));
+    }
+  }
+
   private final Scenario scenario;
   private final RealStack.Copies copies;
   private final EgressNotes notes;
   private final Consumer<String> output;
   private final Consumer<String> activities;
+  private final List<CopyEvent.Decided> decisions = new ArrayList<>();
 
   private ScenarioRun(
       Scenario scenario,
@@ -41,14 +61,12 @@ public final class ScenarioRun implements RealTrial.Guide {
    * @param activities hears what the trial waits for
    * @throws TrialException if it is refused or interrupted, or the harness fails
    */
-  public static RealTrial.Ended run(
-      Scenario scenario, Consumer<String> output, Consumer<String> activities)
+  public static Ended run(Scenario scenario, Consumer<String> output, Consumer<String> activities)
       throws TrialException, IOException {
     try (RealStack.Copies copies =
         RealStack.of(scenario.plan().target()).orElseThrow().copies(/* isAlone= */ true)) {
       ScenarioRun run = new ScenarioRun(scenario, copies, output, activities);
-      RealTrial.Ended ended =
-          scenario.interruptsStart() ? run.interruptStart() : run.untilDecided(scenario);
+      Ended ended = scenario.interruptsStart() ? run.interruptStart() : run.untilDecided(scenario);
       if (ended.result().outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS) {
         copies.hindrances().forEach(run::note);
       }
@@ -60,9 +78,25 @@ public final class ScenarioRun implements RealTrial.Guide {
     }
   }
 
-  private RealTrial.Ended untilDecided(Scenario steps) throws TrialException, IOException {
+  private Ended runOnce(Scenario steps) throws TrialException, IOException {
+    decisions.clear();
+    Deque<WalkStep> rest = new ArrayDeque<>(steps.steps());
+    Optional<TrialResult> run =
+        RealTrial.run(
+            steps, () -> Optional.ofNullable(rest.poll()), this, this::lastResult, copies);
+    return new Ended(
+        lastResult().orElseThrow(),
+        decisions.stream().anyMatch(CopyEvent.Decided::tookEffect),
+        run);
+  }
+
+  private Optional<RecoveryResult> lastResult() {
+    return decisions.stream().map(CopyEvent.Decided::result).reduce((earlier, later) -> later);
+  }
+
+  private Ended untilDecided(Scenario steps) throws TrialException, IOException {
     while (true) {
-      RealTrial.Ended ended = RealTrial.run(steps, this, copies);
+      Ended ended = runOnce(steps);
       Optional<EgressPolicy.Retry> retry =
           ended.result().outcome().isUnfit() ? copies.egress().retry() : Optional.empty();
       if (retry.isEmpty()) {
@@ -73,15 +107,15 @@ public final class ScenarioRun implements RealTrial.Guide {
   }
 
   /** Only a start that is left alone can show whether a refused connection matters. */
-  private RealTrial.Ended interruptStart() throws TrialException, IOException {
-    RealTrial.Ended closed = RealTrial.run(scenario, this, copies);
+  private Ended interruptStart() throws TrialException, IOException {
+    Ended closed = runOnce(scenario);
     if (closed.result().outcome().isPass() || copies.egress().wanted().isEmpty()) {
       return closed;
     }
-    RealTrial.Ended plain = untilDecided(scenario.withSteps(List.of(new WalkStep.AwaitSuite())));
+    Ended plain = untilDecided(scenario.withSteps(List.of(new WalkStep.AwaitSuite())));
     Optional<Destination> call = copies.egress().unaskedCall();
     if (call.isPresent()) {
-      return new RealTrial.Ended(
+      return new Ended(
           RecoveryResult.of(
               RecoveryResult.Outcome.UNCLEAR,
               "The first start is not interrupted, since it may call the outside, from %s. To allow that, add %s."
@@ -90,15 +124,14 @@ public final class ScenarioRun implements RealTrial.Guide {
           /* tookEffect= */ false,
           Optional.empty());
     }
-    return plain.result().outcome().isPass() ? RealTrial.run(scenario, this, copies) : plain;
+    return plain.result().outcome().isPass() ? runOnce(scenario) : plain;
   }
 
   private void note(String words) {
-    say("note: " + words);
+    output.accept("note: " + words);
   }
 
-  @Override
-  public void started(Baseline baseline) {
+  private void started(Baseline baseline) {
     TrafficMode asked = scenario.plan().workload().settings().get(CommandWorkload.TRAFFIC);
     EgressPolicy.State state = copies.egress().state();
     if (state == EgressPolicy.State.OPEN
@@ -108,12 +141,22 @@ public final class ScenarioRun implements RealTrial.Guide {
   }
 
   @Override
-  public void say(String words) {
-    output.accept(words);
+  public void tell(CopyEvent event) {
+    if (event instanceof CopyEvent.Decided decided) {
+      decisions.add(decided);
+    } else if (event instanceof CopyEvent.Started started) {
+      started(started.baseline());
+    } else if (event instanceof CopyEvent.Says says) {
+      output.accept(says.words());
+    } else if (event instanceof CopyEvent.Working working) {
+      activities.accept(working.activity());
+    } else if (event instanceof CopyEvent.Observed observed) {
+      activities.accept(observed.activity());
+    }
   }
 
   @Override
-  public void working(String activity) {
-    activities.accept(activity);
+  public boolean wantsTraffic() {
+    return !RealTrial.beginsWithCalls(scenario);
   }
 }

@@ -1,7 +1,10 @@
 package dev.ordeal.harness.recovery.table;
 
+import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.walk.WalkStep;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +15,18 @@ import java.util.Map;
  * Beside other copies, one gets no fault and runs the tests whenever something has happened.
  */
 final class Controls {
+  /**
+   * Tests that fail one run in thirty pass this many in a row less than once in a hundred tries.
+   */
+  private static final int STEADY_RUNS = 150;
+
+  private static final Duration LONGEST_STEADY_RUNS = Duration.ofSeconds(90);
+
+  /** Errors that come and go are a finding only if the tests pass this many times as often. */
+  private static final int TIMES_AS_OFTEN = 4;
+
   private final List<WalkStep.WatchSuite> passed = new ArrayList<>();
+  private int steadyRuns = STEADY_RUNS;
   private boolean canTestsFail;
   private boolean haveTestsFailed;
   private boolean doubtsTests;
@@ -23,8 +37,17 @@ final class Controls {
   private int wantedRuns;
   private boolean isRunning;
 
-  /** How many of those runs each failure needs. */
+  /** How many of those runs the result of each trial needs. */
   private final Map<Job, Integer> upheldAt = new HashMap<>();
+
+  /** Returns how often tests of this length must pass in a row, to show that they are not flaky. */
+  static int steadyRuns(long runNanos) {
+    return (int) Math.min(STEADY_RUNS, LONGEST_STEADY_RUNS.toNanos() / Math.max(1, runNanos));
+  }
+
+  void started(Baseline first) {
+    steadyRuns = steadyRuns(first.runNanos());
+  }
 
   boolean hasAny() {
     return !passed.isEmpty();
@@ -53,16 +76,21 @@ final class Controls {
     wantedRuns = Math.max(wantedRuns, nextRun());
   }
 
+  /** Asks it for enough runs to show whether the tests are flaky. */
+  void wantSteadyRuns() {
+    wantedRuns = Math.max(wantedRuns, steadyRuns);
+  }
+
   private int nextRun() {
     return runs + (isRunning ? 2 : 1);
   }
 
-  boolean owesRun() {
+  boolean needsRun() {
     return runs < wantedRuns;
   }
 
-  /** Returns whether a failure is only waiting for runs of the copy without faults. */
-  boolean delaysFailure() {
+  /** Returns whether a result is only waiting for runs of the copy without faults. */
+  boolean delaysResult() {
     return upheldAt.values().stream().anyMatch(needed -> runs < needed);
   }
 
@@ -71,13 +99,36 @@ final class Controls {
       passed.add(control.watch());
     } else if (report.job() instanceof Job.StopAll) {
       canTestsFail = true;
-    } else if (!report.isPass()) {
-      int needed = Math.max(nextRun(), report.control().runs());
+    } else if (isNeededBy(report)) {
+      int needed = Math.max(nextRun(), watchFor(report).runs());
       upheldAt.put(report.job(), needed);
       wantedRuns = Math.max(wantedRuns, needed);
-    } else {
+    } else if (!report.job().isOfCalls()) {
       doubtsTests |= report.result().passedInFault() && !haveTestsFailed;
     }
+  }
+
+  /** Returns whether a result says anything against the stack, and so waits for its control. */
+  static boolean isNeededBy(Report trial) {
+    return !trial.isPass() || trial.isUnsteady();
+  }
+
+  /** Returns what must pass without faults, to match all runs of the tests in a trial. */
+  private WalkStep.WatchSuite watchFor(Report trial) {
+    WalkStep.WatchSuite watch =
+        trial.isPass()
+            ? WalkStep.WatchSuite.USUAL
+            : trial.results().stream()
+                .map(RecoveryResult::control)
+                .reduce(WalkStep.WatchSuite::plus)
+                .orElseThrow();
+    int ofFinding = trial.finding().isPresent() ? TIMES_AS_OFTEN * trial.result().runs() : 0;
+    return trial.isUnsteady()
+        ? new WalkStep.WatchSuite(
+            Math.max(watch.runs(), Math.max(steadyRuns, Math.min(2 * STEADY_RUNS, ofFinding))),
+            watch.nanos(),
+            watch.items())
+        : watch;
   }
 
   /**
@@ -86,7 +137,7 @@ final class Controls {
    * @param hasControlCopy whether a copy without faults has run beside it
    */
   List<Job> missing(Report trial, boolean hasControlCopy) {
-    WalkStep.WatchSuite watch = trial.control();
+    WalkStep.WatchSuite watch = watchFor(trial);
     List<Job> jobs = new ArrayList<>();
     if (hasControlCopy && runs < upheldAt.getOrDefault(trial.job(), 0)) {
       jobs.add(new Job.OneRun());

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.recovery.table;
 
+import dev.ordeal.harness.recovery.table.Job.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** What the planner knows of one copy of the stack, from its launch until it is removed. */
-final class Copy {
+/** What the machine knows of one copy of the stack, from its launch until it is removed. */
+public final class Copy {
   /** Where a copy is in its life. */
   enum State {
     STARTING,
@@ -14,9 +14,32 @@ final class Copy {
     ENDING
   }
 
-  private final List<Job> done = new ArrayList<>();
+  /** Whether it was launched beside another. */
+  final boolean isFurther;
+
+  final long launchNanos;
+
+  /** When its job began; before the first, when its tests first ran. */
+  long sinceNanos;
+
+  boolean hasRunTests;
+  boolean awaitsJob;
+  boolean isToldToEnd;
+  String activity = "starting the stack";
+  Command.Hints hints = new Command.Hints(this, Optional.empty(), Optional.empty());
+
+  private final List<Question> served = new ArrayList<>();
   private State state = State.STARTING;
   private Optional<Job> job = Optional.empty();
+  private boolean isFresh = true;
+  private boolean hasHadCalls;
+  private boolean isOfFirstStart;
+
+  Copy(boolean isFurther, long launchNanos) {
+    this.isFurther = isFurther;
+    this.launchNanos = launchNanos;
+    sinceNanos = launchNanos;
+  }
 
   State state() {
     return state;
@@ -26,44 +49,46 @@ final class Copy {
     return job;
   }
 
-  Optional<Job.OfCell> trial() {
-    return job.filter(Job.OfCell.class::isInstance).map(Job.OfCell.class::cast);
-  }
-
-  Optional<Job.OfCall> brokenCall() {
-    return job.filter(Job.OfCall.class::isInstance).map(Job.OfCall.class::cast);
+  Optional<Job.Trial> trial() {
+    return job.filter(Job.Trial.class::isInstance).map(Job.Trial.class::cast);
   }
 
   boolean isFresh() {
-    return done.isEmpty();
+    return isFresh;
   }
 
   boolean hasHadCalls() {
-    return Stream.concat(job.stream(), done.stream()).anyMatch(Job.OfCalls.class::isInstance);
+    return hasHadCalls;
   }
 
-  /** Returns the trials of cells that it has done, in their order. */
-  List<Job.OfCell> trials() {
-    return done.stream().filter(Job.OfCell.class::isInstance).map(Job.OfCell.class::cast).toList();
+  /** Returns whether it was launched only to have its first start interrupted. */
+  boolean isOfFirstStart() {
+    return isOfFirstStart;
+  }
+
+  /** Returns the questions whose faults it has had, in their order. */
+  List<Question> served() {
+    return List.copyOf(served);
   }
 
   void begin(Optional<Job> next) {
     state = State.WORKING;
     job = next;
+    hasHadCalls |= next.filter(Job::isOfCalls).isPresent();
+    isOfFirstStart |= trial().filter(Job.Trial::startsItsCopy).isPresent();
   }
 
   void finishJob() {
-    job.ifPresent(done::add);
+    trial()
+        .filter(each -> each.kind() == Kind.AFTER_EARLIER)
+        .ifPresent(each -> served.addAll(each.question().earlier()));
+    trial().map(Job.Trial::question).ifPresent(served::add);
+    isFresh = false;
     job = Optional.empty();
   }
 
   void end() {
     state = State.ENDING;
     job = Optional.empty();
-  }
-
-  /** Returns whether it was launched only to have its first start interrupted. */
-  boolean isOfFirstStart() {
-    return Stream.concat(trial().stream(), trials().stream()).anyMatch(Job.OfCell::startsItsCopy);
   }
 }

@@ -8,44 +8,43 @@ import java.util.List;
 public sealed interface Job {
   List<WalkStep> steps();
 
-  /** Injects a fault, and waits for the recovery. */
-  sealed interface OfFault extends Job {
-    Patience patience();
+  /** Says how long its last step waits. */
+  default Patience patience() {
+    return Patience.LIMIT;
   }
 
-  /** A job that watches or breaks calls. Its copy takes no cell after it. */
-  sealed interface OfCalls extends Job {}
-
-  /** Finds the calls that the tests cause. */
-  record LearnCalls() implements OfCalls {
-    @Override
-    public List<WalkStep> steps() {
-      return List.of(new WalkStep.LearnCalls());
-    }
+  /** Returns whether it watches or breaks calls. Its copy takes no cell after it. */
+  default boolean isOfCalls() {
+    return steps().get(0) instanceof WalkStep.OfCalls;
   }
 
-  /** Breaks a call: for a first look, or with full patience on a fresh copy. */
-  record OfCall(WalkStep.BreakCall step, Patience patience) implements OfFault, OfCalls {
-    @Override
-    public List<WalkStep> steps() {
-      return List.of(step);
-    }
-  }
-
-  /**
-   * Injects the fault of a cell, and waits for the recovery.
-   *
-   * @param number the number of its trial in the {@code RecoveryTrials}
-   */
-  record OfCell(int number, Kind kind, List<WalkStep> steps) implements OfFault {
+  /** Injects the fault of a question, and waits for the recovery. */
+  record Trial(Question question, Kind kind, List<WalkStep> steps) implements Job {
     @Override
     public Patience patience() {
-      return kind.patience();
+      return switch (kind) {
+        case SHARED -> isOfCalls() ? Patience.FIRST_LOOK : Patience.LIMIT;
+        case RESTARTS -> Patience.BRIEF;
+        case ALONE, AGAIN, AFTER_EARLIER, UNDISTURBED -> Patience.FULL;
+      };
     }
 
     /** Returns whether it needs a copy that has not started yet. */
     public boolean startsItsCopy() {
       return steps.get(0) instanceof WalkStep.InterruptStart;
+    }
+
+    /** Returns whether its fault meets requests. A call can only be broken in one. */
+    public boolean wantsTraffic() {
+      return kind != Kind.UNDISTURBED || isOfCalls();
+    }
+  }
+
+  /** Finds the calls that the tests cause. */
+  record LearnCalls() implements Job {
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(new WalkStep.LearnCalls());
     }
   }
 
@@ -61,7 +60,12 @@ public sealed interface Job {
   record OneRun() implements Job {
     @Override
     public List<WalkStep> steps() {
-      return List.of(new WalkStep.RunSuite(true));
+      return List.of(new WalkStep.WatchSuite(1, 0, 0));
+    }
+
+    @Override
+    public Patience patience() {
+      return Patience.BRIEF;
     }
   }
 
@@ -73,9 +77,9 @@ public sealed interface Job {
     }
   }
 
-  /** The ways to try a cell. All but the first need a copy that has had no fault. */
+  /** The ways to try a question. All but the first need a copy that has had no fault. */
   enum Kind {
-    /** On a copy that serves cell after cell, so that a failure is only a suspicion. */
+    /** On a copy that serves question after question, so that a failure is only a suspicion. */
     SHARED,
     ALONE,
     /** Beside the long wait of that one, to see the failure again and find the stuck service. */
@@ -85,14 +89,6 @@ public sealed interface Job {
     /** After the faults that the shared copy had before. */
     AFTER_EARLIER,
     /** With no run of the tests near the fault. */
-    UNDISTURBED;
-
-    public Patience patience() {
-      return switch (this) {
-        case SHARED -> Patience.LIMIT;
-        case RESTARTS -> Patience.BRIEF;
-        case ALONE, AGAIN, AFTER_EARLIER, UNDISTURBED -> Patience.FULL;
-      };
-    }
+    UNDISTURBED
   }
 }

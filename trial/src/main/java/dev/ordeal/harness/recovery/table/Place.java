@@ -1,62 +1,31 @@
 package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.recovery.Coordinator;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.harness.environment.TrialLoop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Where copies of a stack run. Each copy has a thread of its own. */
+/** Where the copies of a stack run, and the time in which they do. */
 public interface Place {
-  /** The work of one copy. */
-  interface Work extends Coordinator {
-    /** Tells the user of a start that fails. */
-    void say(String words);
+  /** Returns the loop of the search itself, in which its {@link TableMachine} runs. */
+  TrialLoop loop();
 
-    /** Hears what the copy waits for. */
-    void working(String activity);
+  /** Returns how often the search shows its progress. */
+  Duration glance();
 
-    /** Returns the job that must start the copy, if it has one. It is then its only job. */
-    Optional<Job.OfCell> firstStart();
+  /** Returns what the copies share. */
+  RealStack.Copies copies();
 
-    /** Waits for the next job, once the tests pass on the copy. Without one, the copy ends. */
-    Optional<Job> next();
-
-    void started(Baseline baseline);
-
-    void observed(Observation run);
-
-    void learned(CallMap calls);
-
-    void learn(Report report);
-
-    void failedToStart(RecoveryResult why);
-  }
+  /** Does work that blocks in a thread of its own. */
+  void inThread(Runnable work);
 
   /**
-   * How many copies can run.
+   * Starts a fresh copy, has it take the steps of its work, and removes it.
    *
-   * @param starts how many of them may start at a time
-   * @param limit says what limits them, if that is not the user's choice
+   * @return its stored run, unless its services never came up
    */
-  record Room(int copies, int starts, Optional<String> limit) {}
-
-  /** Starts a fresh copy, has it do jobs until one does not pass, and removes it. */
-  void run(Work work) throws TrialException, IOException;
-
-  /**
-   * Returns how many copies may start together, while the first is slow to start. Its size is not
-   * final then.
-   */
-  int roomAtStart() throws IOException;
-
-  /** Returns the time in which the tests must pass on a fresh copy. */
-  Duration startLimit();
-
-  /** Finds the room from the first copy, on which the tests have passed. */
-  Room room() throws IOException;
+  Optional<TrialResult> run(CopyWork work) throws TrialException, IOException;
 }

@@ -5,18 +5,24 @@ import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;
-import dev.ordeal.report.search.UserImpact;
 import java.util.List;
 import java.util.Optional;
 
 /** Fills the recovery table from the results of a search. Thread-safe. */
 public final class RecoveryTally {
   private final RecoveryTrials trials;
+  private final boolean isReal;
   private List<RecoveryCell> cells;
   private Optional<String> unfit = Optional.empty();
   private Optional<String> failedStart = Optional.empty();
 
-  public RecoveryTally(RecoveryTrials trials) {
+  /**
+   * Creates an empty table.
+   *
+   * @param isReal whether its times count from the beginning of each fault, as users see them
+   */
+  public RecoveryTally(RecoveryTrials trials, boolean isReal) {
+    this.isReal = isReal;
     this.trials = trials;
     this.cells =
         trials.cells().stream().map(each -> cell(each, State.NOT_TRIED, 0, "")).distinct().toList();
@@ -84,9 +90,7 @@ public final class RecoveryTally {
             state == State.INVALID ? "warning" : result.details().brief(),
             result.details().diagnoses(),
             result.details().caveats(),
-            result.details().impacts().stream()
-                .filter(each -> each.source() == UserImpact.Source.REQUESTS)
-                .toList()));
+            isReal ? result.details().impacts() : List.of()));
   }
 
   /** Counts a stack that has not come as far as its first fault, and so says nothing of a cell. */

@@ -1,10 +1,14 @@
 package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.report.search.Diagnosis;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How a job has ended.
@@ -24,17 +28,30 @@ public record Report(
     return results.get(results.size() - 1);
   }
 
-  boolean isPass() {
-    return result().outcome().isPass();
+  Outcome outcome() {
+    return result().outcome();
   }
 
-  /** Returns what must pass without faults, to match all its runs of the tests. */
-  WalkStep.WatchSuite control() {
-    return isPass()
-        ? WalkStep.WatchSuite.USUAL
-        : results.stream()
-            .map(RecoveryResult::control)
-            .reduce(WalkStep.WatchSuite::plus)
-            .orElseThrow();
+  boolean isPass() {
+    return outcome().isPass();
+  }
+
+  /** Returns whether errors have come and gone, as they do with flaky tests. */
+  boolean isUnsteady() {
+    return result().otherCause() == OtherCause.FLAKY_TESTS;
+  }
+
+  /** Returns whether it shows a failure by itself, and has not just waited too briefly. */
+  public boolean provesFailure() {
+    return outcome().isFailure()
+        && job.patience() != Patience.FIRST_LOOK
+        && !(job.patience() == Patience.BRIEF && outcome() == Outcome.BROKEN);
+  }
+
+  /** Returns its failure, or else its first warning. */
+  Optional<Diagnosis> finding() {
+    return Stream.concat(
+            result().details().diagnoses().stream(), result().details().warnings().stream())
+        .findFirst();
   }
 }

@@ -1,51 +1,87 @@
 package dev.ordeal.harness.recovery.table;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.BrokenCall;
+import dev.ordeal.harness.recovery.Patience;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Estimates how long a table still takes, from the trials that run and those that are expected.
+ * Estimates how long a search still takes, from the trials that run and those that are expected.
  *
  * @param takesTurns whether only one copy can run the tests at a time
  */
-record TimeLeft(TableCells cells, Baseline baseline, boolean takesTurns) {
-  /** A trial that has run for some time. */
-  record Running(Job.OfCell job, Duration elapsed) {}
+record TimeLeft(
+    TablePlanner planner,
+    CallQueue calls,
+    Dispatcher dispatcher,
+    Baseline baseline,
+    boolean takesTurns,
+    long now) {
+  Duration ofAll() {
+    return Collections.max(List.of(ofCells(dispatcher.capacity() - 1), calls.timeLeft(baseline)));
+  }
 
   /** Gives each expected trial to the one of these many copies that is free first. */
-  Duration of(List<Running> running, int copies) {
+  Duration ofCells(int copies) {
     PriorityQueue<Duration> freeIn = new PriorityQueue<>();
-    for (Running each : running) {
-      Duration rest = length(each.job()).minus(each.elapsed());
+    for (Copy copy : dispatcher.copies()) {
       // A trial that is overdue still has to see its tests keep passing.
-      freeIn.add(rest.isNegative() ? baseline.watchLength() : rest);
+      copy.trial()
+          .map(trial -> length(trial).minusNanos(now - copy.sinceNanos))
+          .ifPresent(rest -> freeIn.add(rest.isNegative() ? baseline.watchLength() : rest));
     }
-    while (freeIn.size() < copies) {
+    int running = freeIn.size();
+    while (freeIn.size() < Math.max(1, copies)) {
       freeIn.add(baseline.startLength());
     }
-    List<Job.OfCell> expected = cells.outlook();
-    expected.forEach(job -> freeIn.add(freeIn.remove().plus(length(job))));
+    List<Job.Trial> expected = planner.outlook();
+    expected.forEach(trial -> freeIn.add(freeIn.remove().plus(length(trial))));
     if (takesTurns) {
       // Those that run have had half of their turns, on average.
-      freeIn.add(
-          baseline.runsOfWatch().multipliedBy(2L * expected.size() + running.size()).dividedBy(2));
+      freeIn.add(baseline.runsOfWatch().multipliedBy(2L * expected.size() + running).dividedBy(2));
     }
     return Collections.max(freeIn);
   }
 
-  private Duration length(Job.OfCell job) {
-    long waits =
-        job.steps().stream()
-            .mapToLong(step -> step instanceof WalkStep.Wait wait ? wait.nanos() : 0)
-            .sum();
-    Duration failing =
-        cells.isInDoubt(cells.of(job))
-            ? job.kind().patience().of(cells.limit(), baseline)
-            : Duration.ZERO;
-    return baseline.watchLength().plusNanos(waits).plus(failing);
+  private Duration length(Job.Trial trial) {
+    Duration length =
+        trial.patience() == Patience.FIRST_LOOK ? Duration.ZERO : baseline.watchLength();
+    for (WalkStep step : trial.steps()) {
+      if (step instanceof WalkStep.Wait wait) {
+        length = length.plusNanos(wait.nanos());
+      } else if (step instanceof BreakCall call && call.way().isLasting()) {
+        length = length.plus(BrokenCall.HOLD);
+      }
+    }
+    Optional<Outcome> first = trial.question().report(Kind.SHARED).map(Report::outcome);
+    if (first.equals(Optional.of(Outcome.LOST))) {
+      return length.plus(planner.limit());
+    }
+    boolean mayWait = trial.isOfCalls() ? first.isPresent() : planner.isInDoubt(trial.question());
+    return mayWait ? length.plus(trial.patience().of(planner.limit(), baseline)) : length;
+  }
+
+  /** Says how long the tests and the table take. */
+  String words() {
+    String tests = "the tests pass in " + Phrases.seconds(baseline.runNanos());
+    return dispatcher.hasAllCells()
+        ? tests
+        : "%s; with %s of the stack, the table needs about %s for %s, plus the time that services take to come back"
+            .formatted(
+                tests,
+                dispatcher.capacity() == 1
+                    ? "one copy"
+                    : "up to " + dispatcher.capacity() + " copies",
+                Phrases.count(ofCells(dispatcher.capacity() - 1).toMinutes() + 1, "minute"),
+                Phrases.count(planner.outlook().size(), "cell"));
   }
 }

@@ -27,6 +27,7 @@ final class Turns {
   private Optional<Copy> holder = Optional.empty();
   private Optional<Copy> reserved = Optional.empty();
   private long freeSinceNanos;
+  private boolean isWakeUpTaken;
   private Urgency lastGranted = Urgency.USUAL;
 
   /** Gives turns only to this copy, until they are {@link #open}. */
@@ -48,6 +49,7 @@ final class Turns {
     if (holder.equals(Optional.of(copy))) {
       holder = Optional.empty();
       freeSinceNanos = nowNanos;
+      isWakeUpTaken = false;
       grant(nowNanos);
     }
   }
@@ -57,13 +59,23 @@ final class Turns {
     release(copy, nowNanos);
   }
 
-  /**
-   * Gives the turn to the most urgent request. Call it often, since time alone can make one due.
-   */
+  /** Returns once for each turn when a request that yields now will be due. */
+  Optional<Long> takeWakeUp() {
+    if (holder.isPresent() || queue.isEmpty() || isWakeUpTaken) {
+      return Optional.empty();
+    }
+    isWakeUpTaken = true;
+    return Optional.of(freeSinceNanos + GRACE_NANOS);
+  }
+
+  /** Gives the turn to the most urgent request. */
   void grant(long nowNanos) {
+    if (holder.isPresent() || queue.isEmpty()) {
+      return;
+    }
     queue.removeIf(request -> request.copy().state() == Copy.State.ENDING);
     queue.stream()
-        .filter(request -> holder.isEmpty() && reserved.stream().allMatch(request.copy()::equals))
+        .filter(request -> reserved.stream().allMatch(request.copy()::equals))
         .min(Comparator.comparing(request -> request.urgencyAt(nowNanos)))
         .filter(
             request ->

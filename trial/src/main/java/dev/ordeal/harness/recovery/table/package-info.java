@@ -1,6 +1,7 @@
 /**
- * Fills a recovery table. The {@code TablePlanner} decides what runs next, and does no I/O. A
- * {@code Place} runs its jobs on copies of the stack.
+ * Fills a recovery table. Each cell, broken call and first start is a {@code Question}. The {@code
+ * TableMachine} makes all decisions without any I/O, and a {@code TableRun} carries them out on the
+ * copies of a {@code Place}.
  *
  * <p>This package is internal.
  */

@@ -16,8 +16,14 @@ import java.util.function.Predicate;
  *
  * @param words those that its answers in two runs of the tests have in common
  * @param servers the services that work on it from its beginning to its end
+ * @param reached all services that it leads to; empty where Ordeal sees no calls
  */
-record RepeatedRequest(Exchange recorded, Answer usual, Set<String> words, Set<String> servers) {
+record RepeatedRequest(
+    Exchange recorded,
+    Answer usual,
+    Set<String> words,
+    Set<String> servers,
+    Optional<Set<String>> reached) {
   private static final int MOST = 12;
   private static final int FIRST_ERROR = 400;
 
@@ -38,20 +44,18 @@ record RepeatedRequest(Exchange recorded, Answer usual, Set<String> words, Set<S
             Comparator.comparing((Exchange each) -> !later.causesCalls(each))
                 .thenComparing(each -> each.request().number()))
         .flatMap(
-            each ->
-                counterpart(each, later, earlier)
-                    .map(other -> of(each, other, later.servers(each)))
-                    .stream())
+            each -> counterpart(each, later, earlier).map(other -> of(each, other, later)).stream())
         .limit(MOST)
         .sorted(Comparator.comparing(each -> all.indexOf(each.recorded)))
         .toList();
   }
 
-  private static RepeatedRequest of(Exchange recorded, Exchange other, Set<String> servers) {
+  private static RepeatedRequest of(Exchange recorded, Exchange other, RecordedRun run) {
     Answer usual = recorded.answer().orElseThrow();
     Set<String> words = new HashSet<>(usual.words());
     words.retainAll(other.answer().orElseThrow().words());
-    return new RepeatedRequest(recorded, usual, words, servers);
+    return new RepeatedRequest(
+        recorded, usual, words, run.servers(recorded), run.reachedBy(recorded));
   }
 
   static boolean isSuccess(Exchange exchange) {
@@ -73,16 +77,21 @@ record RepeatedRequest(Exchange recorded, Answer usual, Set<String> words, Set<S
         .filter(RepeatedRequest::isSuccess);
   }
 
-  /** A read may show more with time, but the answer to a write has no new words. */
   boolean isUsual(SentRequest.Reply reply) {
     return reply
         .answer()
         .filter(answer -> answer.status() == usual.status())
-        .filter(answer -> answer.isWhole() || !usual.isWhole())
-        .map(Answer::words)
-        .filter(got -> got.containsAll(words))
-        .filter(got -> recorded.isRead() || got.size() <= usual.words().size() + 1)
+        .filter(answer -> !answer.isRead() || hasUsualContent(answer))
         .isPresent();
+  }
+
+  /** A read may show more or other items with time, but the answer to a write has no new words. */
+  private boolean hasUsualContent(Answer answer) {
+    Set<String> got = answer.words();
+    return (answer.isWhole() || !usual.isWhole())
+        && (recorded.isRead()
+            ? got.containsAll(words) || answer.isListLike(usual)
+            : got.containsAll(words) && got.size() <= usual.words().size() + 1);
   }
 
   String name() {

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.recovery.traffic;
 
 import dev.ordeal.harness.recovery.Outcomes;
+import dev.ordeal.harness.recovery.TrafficClock;
 import dev.ordeal.harness.recovery.calls.Answer;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.traffic.SentRequest.Reply;
@@ -12,11 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -39,8 +37,7 @@ final class RequestStream {
   record Sample(RepeatedRequest request, Outcomes.Sample outcome) {}
 
   private final Function<Exchange, SentRequest> sender;
-  private final ScheduledExecutorService timer;
-  private final LongSupplier clock;
+  private final TrafficClock clock;
   private final Map<SentRequest, RepeatedRequest> underWay = new HashMap<>();
   private final Deque<Sample> samples = new ArrayDeque<>();
   private final Map<RepeatedRequest, Outcomes.Fate> lastFates = new HashMap<>();
@@ -52,16 +49,12 @@ final class RequestStream {
   private boolean isStopped;
   private boolean isRateLimited;
 
-  RequestStream(
-      Load load,
-      Function<Exchange, SentRequest> sender,
-      ScheduledExecutorService timer,
-      LongSupplier clock) {
+  RequestStream(Load load, Function<Exchange, SentRequest> sender, TrafficClock clock) {
     this.load = load;
     this.sender = sender;
-    this.timer = timer;
+
     this.clock = clock;
-    timer.execute(this::tick);
+    clock.after(0, this::tick);
   }
 
   private synchronized void tick() {
@@ -69,10 +62,10 @@ final class RequestStream {
       send(next(), () -> {});
       // A full rate would pile up work for a service that hangs, and delay its recovery.
       double rate =
-          clock.getAsLong() < fullUntilNanos && !isHanging()
+          clock.now() < fullUntilNanos && !isHanging()
               ? load.perSecond()
               : Math.min(1, load.perSecond());
-      timer.schedule(this::tick, (long) (SECOND / rate), TimeUnit.NANOSECONDS);
+      clock.after((long) (SECOND / rate), this::tick);
     }
   }
 
@@ -83,7 +76,7 @@ final class RequestStream {
   private SentRequest send(RepeatedRequest request, Runnable ifUsual) {
     SentRequest sent = sender.apply(request.recorded());
     underWay.put(sent, request);
-    sent.reply().thenAcceptAsync(reply -> ended(sent, request, reply, ifUsual), timer);
+    sent.reply().thenAccept(reply -> clock.after(0, () -> ended(sent, request, reply, ifUsual)));
     return sent;
   }
 
@@ -147,7 +140,7 @@ final class RequestStream {
   synchronized boolean isCalmSince(long nanos) {
     return lastTroubleNanos < nanos
         && underWay.keySet().stream()
-            .allMatch(each -> clock.getAsLong() - each.beganNanos() < load.hangNanos());
+            .allMatch(each -> clock.now() - each.beganNanos() < load.hangNanos());
   }
 
   /** Returns whether any of its requests was given up the last time that it was sent. */
@@ -160,6 +153,12 @@ final class RequestStream {
     return load.requests().stream()
         .filter(each -> each.servers().contains(service) && !isStopped)
         .max(Comparator.comparing(load.usualNanos()::get));
+  }
+
+  /** Returns false if Ordeal has seen that none of the requests leads to a service. */
+  synchronized boolean reaches(String service) {
+    return load.requests().stream()
+        .anyMatch(each -> each.reached().stream().allMatch(all -> all.contains(service)));
   }
 
   /** Sends a few at once, but so few that none of them has to wait in a queue. */

@@ -4,25 +4,18 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.recovery.TrafficClock;
 import dev.ordeal.harness.recovery.calls.Answer;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.Resender;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /** A recorded request that is being sent again. Thread-safe. */
 final class SentRequest implements CallTaps.Observer {
   /** After this long, its user gives up. */
   static final long PATIENCE_NANOS = 10_000_000_000L;
-
-  /** What the taps record of an answer. Reading more of a long one would show nothing. */
-  private static final int RECORDED_BYTES = 256 << 10;
-
-  /** An answer that was recorded whole may have grown since. */
-  private static final int MOST_BYTES = 4 << 20;
 
   /**
    * How it has ended.
@@ -46,31 +39,30 @@ final class SentRequest implements CallTaps.Observer {
   }
 
   private final long beganNanos;
-  private final int mostBytes;
+
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final CompletableFuture<End> end = new CompletableFuture<>();
   private final CompletableFuture<Reply> reply;
   private volatile boolean isDelivered;
 
-  /** Sends the request. Any thread must be able to read the clock. */
-  SentRequest(Exchange recorded, Resender sender, LongSupplier clock) {
-    beganNanos = clock.getAsLong();
-    mostBytes = recorded.answer().filter(Answer::isWhole).isPresent() ? MOST_BYTES : RECORDED_BYTES;
+  SentRequest(Exchange recorded, Resender sender, TrafficClock clock) {
+    beganNanos = clock.now();
     Optional<RequestSender.Sent> handle = sender.send(recorded, this);
     if (handle.isEmpty()) {
       end.complete(End.BY_SERVER);
     }
+    CompletableFuture<End> timed = end; // The timer must not keep the bytes of the answer.
+    clock.after(PATIENCE_NANOS, () -> timed.complete(End.BY_TIME));
     reply =
-        end.completeOnTimeout(End.BY_TIME, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
-            .thenApply(
-                how -> {
-                  handle.ifPresent(RequestSender.Sent::end);
-                  return new Reply(
-                      beganNanos,
-                      clock.getAsLong(),
-                      Answer.of(bytes.toByteArray()).filter(any -> how == End.BY_SERVER),
-                      how == End.BY_TIME);
-                });
+        end.thenApply(
+            how -> {
+              handle.ifPresent(RequestSender.Sent::end);
+              return new Reply(
+                  beganNanos,
+                  clock.now(),
+                  Answer.of(bytes.toByteArray()).filter(any -> how == End.BY_SERVER),
+                  how == End.BY_TIME);
+            });
   }
 
   CompletableFuture<Reply> reply() {
@@ -94,7 +86,7 @@ final class SentRequest implements CallTaps.Observer {
   @Override
   public void answered(byte[] part) {
     bytes.writeBytes(part);
-    if (bytes.size() >= mostBytes || Answer.isWhole(bytes.toString(ISO_8859_1))) {
+    if (bytes.size() >= Answer.MOST_BYTES || Answer.isWhole(bytes.toString(ISO_8859_1))) {
       end.complete(End.BY_SERVER);
     }
   }

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.recovery.traffic;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.Threads;
 import dev.ordeal.harness.recovery.Outcomes;
+import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.TrafficNote;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
@@ -11,24 +11,18 @@ import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.walk.Call;
 import dev.ordeal.report.search.UserImpact;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The traffic of one copy of a stack, made of two recorded runs of its tests. Its methods are
- * called in the trial's loop, and call back there.
+ * called in the trial's loop.
  */
 public final class Traffic {
   /** A request that was under way at a graceful stop, with an error if it was dropped. */
@@ -43,53 +37,38 @@ public final class Traffic {
 
   private final List<RepeatedRequest> candidates;
   private final Resender sender;
-  private final Executor loop;
-  private final LongSupplier clock;
-  private final TrafficCheck check = new TrafficCheck(this::send);
-
-  /** One thread sends at the steady rate, and one waits in a check. Both end when they are idle. */
-  private final ScheduledThreadPoolExecutor threads =
-      new ScheduledThreadPoolExecutor(2, Threads.daemons("ordeal-traffic"));
-
-  private volatile List<EarlierRead> reads;
+  private final RunningCopy copy;
+  private final TrafficCheck check = new TrafficCheck(this::send, this::await);
+  private List<EarlierRead> reads;
   private Optional<RequestStream> stream = Optional.empty();
   private boolean isStopped;
 
   /** Prepares it without sending anything. */
-  public Traffic(
-      RecordedRun earlier, RecordedRun later, Resender sender, Executor loop, LongSupplier clock) {
+  public Traffic(RecordedRun earlier, RecordedRun later, Resender sender, RunningCopy copy) {
     this.sender = sender;
-    this.loop = loop;
-    this.clock = clock;
+    this.copy = copy;
     candidates = RepeatedRequest.of(earlier, later, sender::allows);
     reads = EarlierRead.of(earlier, later);
-    threads.setKeepAliveTime(1, TimeUnit.SECONDS);
-    threads.allowCoreThreadTimeOut(true);
   }
 
   private SentRequest send(Exchange request) {
-    return new SentRequest(request, sender, clock);
+    return new SentRequest(request, sender, copy.trafficClock());
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The loop gets any exception.
-  private <T> void inBackground(Supplier<T> work, Consumer<T> then) {
-    CompletableFuture<T> result = CompletableFuture.supplyAsync(work, threads);
-    result.whenComplete((value, failure) -> loop.execute(() -> then.accept(result.join())));
+  @SuppressWarnings("FutureReturnValueIgnored") // No reply is exceptional.
+  private SentRequest.Reply await(SentRequest sent) {
+    return copy.await(then -> sent.reply().thenAcceptAsync(then, copy.scheduler()::execute));
   }
 
-  /** Finds what can be repeated and how often, begins to send that, and then says if it sends. */
-  public void begin(Consumer<Boolean> then) {
-    inBackground(
-        () -> {
-          keepReadsThatHold();
-          return check.measure(candidates);
-        },
-        load -> {
-          stream =
-              load.filter(any -> !isStopped)
-                  .map(each -> new RequestStream(each, this::send, threads, clock));
-          then.accept(stream.isPresent());
-        });
+  /** Finds what can be repeated and how often, begins to send that, and returns if it sends. */
+  public boolean begin() {
+    keepReadsThatHold();
+    stream =
+        check
+            .measure(candidates)
+            .filter(any -> !isStopped)
+            .map(load -> new RequestStream(load, this::send, copy.trafficClock()));
+    return stream.isPresent();
   }
 
   private void keepReadsThatHold() {
@@ -97,29 +76,24 @@ public final class Traffic {
   }
 
   /**
-   * Hears that the tests have passed beside it. That run may have deleted data or ended a login, so
-   * it tries all requests again. If any of the others has failed meanwhile, it lowers the load.
+   * Hears that the tests have passed beside it, and returns whether it still sends. That run may
+   * have deleted data or ended a login, so it tries all requests again. If any of the others has
+   * failed meanwhile, it lowers the load.
    */
-  public void confirm(Consumer<Boolean> then) {
+  public boolean confirm() {
     RequestStream running = stream.orElseThrow();
-    inBackground(
-        () -> {
-          keepReadsThatHold();
-          return check.usual(running.load().requests());
-        },
-        kept -> {
-          boolean isTooMuch =
-              running.takeSamples().stream()
-                  .anyMatch(each -> kept.contains(each.request()) && each.outcome().isError());
-          if (kept.isEmpty() || running.isRateLimited()) {
-            stop();
-            stream = Optional.empty();
-          } else {
-            running.change(
-                isTooMuch ? running.load().with(kept).lowered() : running.load().with(kept));
-          }
-          then.accept(stream.isPresent());
-        });
+    keepReadsThatHold();
+    List<RepeatedRequest> kept = check.usual(running.load().requests());
+    boolean isTooMuch =
+        running.takeSamples().stream()
+            .anyMatch(each -> kept.contains(each.request()) && each.outcome().isError());
+    if (kept.isEmpty() || running.isRateLimited()) {
+      stop();
+      stream = Optional.empty();
+    } else {
+      running.change(isTooMuch ? running.load().with(kept).lowered() : running.load().with(kept));
+    }
+    return stream.isPresent();
   }
 
   /** Describes it, while it sends. */
@@ -163,6 +137,11 @@ public final class Traffic {
     return stream.flatMap(each -> each.slowestOf(service)).isPresent();
   }
 
+  /** Returns whether any of the requests may lead to a service. */
+  public boolean reaches(String service) {
+    return stream.filter(each -> each.reaches(service)).isPresent();
+  }
+
   public boolean isHanging() {
     return stream.filter(RequestStream::isHanging).isPresent();
   }
@@ -182,7 +161,7 @@ public final class Traffic {
 
   /** Tells how each request ends that a service is working on now. */
   public void followUnderWay(String service, Consumer<AtStop> ended) {
-    stream.ifPresent(each -> each.followUnderWay(service, loop, ended));
+    stream.ifPresent(each -> each.followUnderWay(service, copy.scheduler()::execute, ended));
   }
 
   /**
@@ -222,22 +201,16 @@ public final class Traffic {
   public record Reads(Set<Call.Request> kept, Map<Call.Request, String> lost) {}
 
   /** Sends the reads of the earlier run again. */
-  public void readAgain(Consumer<Reads> then) {
-    inBackground(
-        () -> {
-          Map<EarlierRead, SentRequest.Reply> replies = new LinkedHashMap<>();
-          reads.forEach(each -> replies.put(each, check.send(each.recorded())));
-          Map<Call.Request, String> lost = new LinkedHashMap<>();
-          replies.forEach(
-              (read, reply) -> read.lossIn(reply).ifPresent(loss -> lost.put(read.name(), loss)));
-          return new Reads(
-              reads.stream()
-                  .filter(each -> each.isKeptIn(replies.get(each)))
-                  .map(EarlierRead::name)
-                  .collect(Collectors.toSet()),
-              lost);
-        },
-        then);
+  public Reads readAgain() {
+    Reads now = new Reads(new HashSet<>(), new LinkedHashMap<>());
+    for (EarlierRead read : reads) {
+      SentRequest.Reply reply = check.send(read.recorded());
+      read.lossIn(reply).ifPresent(loss -> now.lost().put(read.name(), loss));
+      if (read.isKeptIn(reply)) {
+        now.kept().add(read.name());
+      }
+    }
+    return now;
   }
 
   /** Ends the steady traffic. The reads can still be sent. */

@@ -2,7 +2,6 @@ package dev.ordeal.harness.recovery.traffic;
 
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.traffic.SentRequest.Reply;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Tries requests on a stack without a fault. Its methods wait for the answers. */
-record TrafficCheck(Function<Exchange, SentRequest> sender) {
+record TrafficCheck(Function<Exchange, SentRequest> sender, Function<SentRequest, Reply> awaited) {
   private static final long SECOND = 1_000_000_000L;
 
   /** Most pools have 5 to 25 connections. */
@@ -26,7 +25,7 @@ record TrafficCheck(Function<Exchange, SentRequest> sender) {
   private static final double QUEUED = 1.5;
 
   Reply send(Exchange request) {
-    return sender.apply(request).reply().join();
+    return awaited.apply(sender.apply(request));
   }
 
   /** Returns the requests that get their usual answer. */
@@ -89,8 +88,7 @@ record TrafficCheck(Function<Exchange, SentRequest> sender) {
         IntStream.range(0, count)
             .mapToObj(i -> sender.apply(requests.get(i % requests.size()).recorded()))
             .toList();
-    List<Reply> replies = new ArrayList<>();
-    sent.forEach(each -> replies.add(each.reply().join()));
+    List<Reply> replies = sent.stream().map(awaited).toList();
     return IntStream.range(0, count)
             .allMatch(i -> requests.get(i % requests.size()).isUsual(replies.get(i)))
         ? replies.stream().map(Reply::nanos).reduce(Math::max)

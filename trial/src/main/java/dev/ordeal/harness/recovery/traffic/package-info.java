@@ -2,8 +2,8 @@
  * The traffic under which a stack on Docker gets its faults. A {@link
  * dev.ordeal.harness.recovery.traffic.TrafficCheck} finds the recorded requests that can be
  * repeated and the load that the stack carries, and a {@link
- * dev.ordeal.harness.recovery.traffic.RequestStream} sends them. They use threads of their own,
- * since a fault can block the trial's loop for seconds.
+ * dev.ordeal.harness.recovery.traffic.RequestStream} sends them. The stream runs on a clock of its
+ * own, since a fault can block the trial's loop for seconds.
  *
  * <p>This package is internal.
  */

@@ -1,17 +1,20 @@
 package dev.ordeal.harness.recovery.calls;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.report.search.CallFault;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MissedEffectTests {
-  private static final String CONFIRMED = "{'saved': 1, 'failed': 0, 'id': 'n%s'}";
+  private static final String CONFIRMED = "{'saved': 1, 'failed': 0, 'text': 'v%s'}";
   private static final String SHOWN = "{'result': {'text': 'v%s', 'nonce': 'x%s'}}";
 
   private final UsualAnswers usual = new UsualAnswers();
@@ -51,7 +54,7 @@ class MissedEffectTests {
   @Test
   void an_error_that_comes_with_200_is_honest() {
     assertThat(afterFault("{'error': 'no database'}", 404, "")).isEmpty();
-    assertThat(afterFault("{'saved': 0, 'failed': 1, 'id': 'n3'}", 404, "")).isEmpty();
+    assertThat(afterFault("{'saved': 0, 'failed': 1, 'text': 'v3'}", 404, "")).isEmpty();
     assertThat(afterFault(CONFIRMED.formatted(3) + " Warning", 404, "")).isEmpty();
   }
 
@@ -73,6 +76,60 @@ class MissedEffectTests {
 
     assertThat(persists(effect, 200, SHOWN.formatted(2, 4), SHOWN.formatted(2, 5))).isTrue();
     assertThat(persists(effect, 200, SHOWN.formatted(3, 6), SHOWN.formatted(3, 7))).isFalse();
+  }
+
+  @Test
+  void a_write_is_missed_only_if_the_read_lacks_what_was_written() {
+    String confirmed = CONFIRMED.formatted(3);
+
+    assertThat(afterFault(confirmed, 200, SHOWN.formatted(3, 3))).isEmpty();
+    assertThat(afterFault(confirmed, 200, SHOWN.formatted(3, 3) + " retried")).isEmpty();
+    assertThat(afterFault(confirmed, 200, SHOWN.formatted(2, 3)).orElseThrow().isEvident())
+        .isTrue();
+  }
+
+  @Test
+  void a_read_that_never_shows_the_write_is_no_evidence() {
+    for (int i = 1; i <= 2; i++) {
+      usual.learn(run(Optional.empty(), CONFIRMED.formatted(i), 200, SHOWN.formatted(7, 7)));
+    }
+
+    assertThat(
+            afterFault(CONFIRMED.formatted(3), 200, SHOWN.formatted(7, 7))
+                .orElseThrow()
+                .isEvident())
+        .isFalse();
+  }
+
+  @Test
+  void an_answer_is_read_after_early_hints_and_through_brotli() {
+    String packed =
+        new String(
+            HexFormat.of().parseHex("1b1a00f88d94a9e35b83dcb8d1a9b2b7982712688700"), ISO_8859_1);
+    String hints =
+        "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Early Hints\r\nLink: </a.css>\r\n\r\n";
+    String head =
+        "HTTP/1.1 200 OK\r\nContent-Encoding: %s\r\nContent-Length: "
+            + packed.length()
+            + "\r\n\r\n";
+
+    Answer answer = Answer.of(Traffic.bytes(hints + head.formatted("br") + packed)).orElseThrow();
+
+    assertThat(answer)
+        .isEqualTo(
+            new Answer(
+                200, List.of("note", "7", "note", "7", "note", "7", "note", "7"), true, true));
+    assertThat(Answer.isInterim(Traffic.bytes(hints))).isTrue();
+    assertThat(Answer.of(Traffic.bytes(head.formatted("zstd") + packed)).orElseThrow().isRead())
+        .isFalse();
+  }
+
+  @Test
+  void the_head_of_an_answer_in_chunks_is_not_all_of_it() {
+    String head = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nExpires: 0\r\n\r\n";
+
+    assertThat(Answer.isWhole(head)).isFalse();
+    assertThat(Answer.isWhole(head + "0\r\n\r\n")).isTrue();
   }
 
   @Test

@@ -14,7 +14,7 @@ class TurnsTests {
   private final List<Copy> granted = new ArrayList<>();
 
   private Copy ask(Urgency urgency, long second) {
-    Copy copy = new Copy();
+    Copy copy = new Copy(false, 0);
     turns.request(copy, urgency, () -> granted.add(copy), second * SECOND);
     return copy;
   }
@@ -62,7 +62,7 @@ class TurnsTests {
 
   @Test
   void further_copies_get_no_turn_until_the_first_has_started() {
-    turns.reserveFor(new Copy());
+    turns.reserveFor(new Copy(false, 0));
     Copy further = ask(Urgency.HIGH, 0);
     assertThat(granted).isEmpty();
 

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.recovery.TrafficClock;
+import dev.ordeal.harness.recovery.calls.Answer;
 import dev.ordeal.harness.recovery.calls.CallNames;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.recovery.calls.Resender;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +29,19 @@ class TrafficCheckTests {
   private final Shop shop = new Shop();
   private final Resender sender = new Resender(services -> shop);
   private final TrafficCheck check =
-      new TrafficCheck(request -> new SentRequest(request, sender, () -> 0));
+      new TrafficCheck(
+          request -> new SentRequest(request, sender, new StoppedClock()),
+          sent -> sent.reply().join());
+
+  private record StoppedClock() implements TrafficClock {
+    @Override
+    public long now() {
+      return 0;
+    }
+
+    @Override
+    public void after(long nanos, Runnable task) {}
+  }
 
   private record To(String service, int port) implements CallTaps.Handle {
     @Override
@@ -43,6 +59,9 @@ class TrafficCheckTests {
   private static final class Shop implements RequestSender {
     private final Set<String> items = new HashSet<>();
     private final Set<String> usedTokens = new HashSet<>();
+    private final List<String> page = new ArrayList<>(List.of("Welcome", "Help", "About"));
+    private int piece = Integer.MAX_VALUE;
+    private int logged = 1;
     private int starts;
     private int allowed = Integer.MAX_VALUE;
 
@@ -59,6 +78,13 @@ class TrafficCheckTests {
         case "DELETE /items/" -> items.remove(id) ? "200 deleted" : "404 no";
         case "GET /items/" -> items.contains(id) ? "200 item " + id : "404 no";
         case "GET /items" -> "200 all " + items;
+        case "GET /page" -> "200 " + page.stream().map(title -> "{title: " + title + "}").toList();
+        case "POST /page/" -> {
+          page.add(0, "item" + id);
+          page.remove(3);
+          yield "200 added";
+        }
+        case "GET /log" -> "200 " + "entry ".repeat(logged) + "end";
         case "GET /info" -> "200 start " + starts;
         case "POST /redeem/" -> usedTokens.add(id) ? "200 result fine" : "200 error used";
         default -> throw new IllegalArgumentException(line);
@@ -69,10 +95,14 @@ class TrafficCheckTests {
     public Optional<Sent> send(
         String service, int port, byte[] request, CallTaps.Observer observer) {
       String answer = answer(new String(request, ISO_8859_1).replaceAll("(?s) HTTP/.*", ""));
-      observer.answered(
-          "HTTP/1.1 %.3s OK\r\nContent-Length: %s\r\n\r\n%s"
-              .formatted(answer, answer.length() - 4, answer.substring(4))
-              .getBytes(ISO_8859_1));
+      byte[] bytes =
+          ("HTTP/1.1 %.3s OK\r\nContent-Length: %s\r\n\r\n%s"
+                  .formatted(answer, answer.length() - 4, answer.substring(4)))
+              .getBytes(ISO_8859_1);
+      for (long from = 0; from < bytes.length; from += piece) {
+        observer.answered(
+            Arrays.copyOfRange(bytes, (int) from, (int) Math.min(bytes.length, from + piece)));
+      }
       return Optional.of(() -> {});
     }
 
@@ -165,6 +195,31 @@ class TrafficCheckTests {
             "GET /items lacks values that it had before the fault");
     shop.allowed = 0;
     assertThat(losses(reads)).isEmpty();
+  }
+
+  @Test
+  void a_page_that_the_traffic_has_filled_is_usual_and_has_lost_nothing() {
+    RecordedRun earlier = run(11, "POST /page/ID", "GET /page");
+    RecordedRun later = run(22, "POST /page/ID", "GET /page");
+    List<RepeatedRequest> requests = RepeatedRequest.of(earlier, later, sender::allows);
+
+    for (int round = 0; round < 5; round++) {
+      assertThat(check.usual(requests)).hasSize(2);
+    }
+    assertThat(losses(EarlierRead.of(earlier, later))).isEmpty();
+
+    shop.page.clear();
+    assertThat(check.usual(requests.subList(1, 2))).isEmpty();
+    assertThat(losses(EarlierRead.of(earlier, later))).hasSize(1);
+  }
+
+  @Test
+  void an_answer_stays_usual_when_it_grows_past_what_is_read() {
+    List<RepeatedRequest> requests = candidates(TrafficMode.READS, "GET /log");
+    shop.logged = Answer.MOST_BYTES / 5;
+    shop.piece = 1 << 14;
+
+    assertThat(check.usual(requests)).hasSize(1);
   }
 
   private List<String> losses(List<EarlierRead> reads) {

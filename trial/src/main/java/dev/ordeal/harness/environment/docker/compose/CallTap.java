@@ -5,7 +5,6 @@ import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.EnvironmentException;
 import java.util.Collection;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,7 +56,7 @@ final class CallTap {
         if (!decision.equals(CallTaps.Decision.PASS)) {
           observers.put(call.id(), decision.observer());
         }
-        program.tell(decision.action().name().toLowerCase(Locale.ROOT));
+        program.tell(decision.action().word());
       }
       case "sent" -> observer(words[1]).ifPresent(each -> each.sent(HEX.parseHex(words[2])));
       case "answer" -> observer(words[1]).ifPresent(each -> each.answered(HEX.parseHex(words[2])));

@@ -9,6 +9,7 @@ import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.ComposeService.Condition;
 import dev.ordeal.harness.stack.ComposeService.Dependency;
 import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.report.search.CallFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,10 +81,12 @@ final class DockerInterruptedStart implements InterruptedStart, CallTaps.Listene
     if (number != aim.call()) {
       return number < aim.call() || !isArmed
           ? CallTaps.Decision.PASS
-          : new CallTaps.Decision(CallTaps.Action.RESET, CallTaps.Decision.PASS.observer());
+          : new CallTaps.Decision(
+              CallTaps.Action.of(CallFault.DROP_CALL), CallTaps.Decision.PASS.observer());
     }
     heldCall = Optional.of(call);
-    return new CallTaps.Decision(CallTaps.Action.HOLD_REPLY, CallTaps.Decision.PASS.observer());
+    return new CallTaps.Decision(
+        CallTaps.Action.of(CallFault.HOLD_REPLY), CallTaps.Decision.PASS.observer());
   }
 
   @Override

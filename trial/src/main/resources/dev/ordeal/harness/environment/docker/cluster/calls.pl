@@ -15,7 +15,7 @@
 #   synced
 #
 # It reads:
-#   pass | record | reset | drop_reply | hold_reply
+#   pass | record | drop-call | drop-reply | hold-reply
 #   ignore ADDRESS...           passes the calls from these addresses unreported, and prints "synced"
 #   detach ID                   resets a call for its client only; the server keeps working on it
 #   end ID                      releases a held reply, or ends a call that was detached
@@ -123,7 +123,7 @@ sub begin_call {
         read_input() until $input =~ /\n/;
         $decision = obey();
     }
-    $calls{$it->{id}} = $it if $decision eq 'record' || $decision eq 'hold_reply';
+    $calls{$it->{id}} = $it if $decision eq 'record' || $decision eq 'hold-reply';
     return $decision;
 }
 
@@ -137,7 +137,7 @@ sub from_client {
         return $ACCEPT;
     }
     $it->{decision} = begin_call($it, $data) unless $it->{is_asking};
-    if ($it->{decision} eq 'reset') {
+    if ($it->{decision} eq 'drop-call') {
         $it->{server_awaits} = $sequence;
         return reset_both($it);
     }
@@ -154,9 +154,11 @@ sub from_server {
     $data = new_data($it, 'server_sent', $sequence, $data);
     if ($data ne '') {
         record($it, 'answer', $data) if $decision eq 'record';
+        # After 100 Continue or 103 Early Hints, the call goes on and its reply is still to come.
+        return $ACCEPT if $data =~ m{\A(?:HTTP/1\.1 10[023](?:[^\r\n]++\r\n|\r\n)(?:[^\r\n]++\r\n)*+\r\n)++\z};
         print "answer $it->{id} \n" if $it->{is_asking} && $decision ne 'record' && $decision ne 'ignored';
-        return reset_both($it) if $decision eq 'drop_reply';
-        $it->{held} //= [] if $decision eq 'hold_reply';
+        return reset_both($it) if $decision eq 'drop-reply';
+        $it->{held} //= [] if $decision eq 'hold-reply';
         $it->{is_asking} = 0;
     }
     return $ACCEPT unless $it->{held};

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.real;
+package dev.ordeal.harness.recovery;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.egress.Destination;

@@ -1,0 +1,250 @@
+package dev.ordeal.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.drive.commands.MadeUpStack;
+import dev.ordeal.harness.drive.commands.MadeUpStack.Trait;
+import dev.ordeal.harness.drive.commands.MadeUpStack.Truth;
+import dev.ordeal.harness.search.ClusterSearch;
+import dev.ordeal.harness.search.MadeUpSearch;
+import dev.ordeal.report.search.CallRow;
+import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.testing.Rounds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Holds the laws of a search of real copies against made-up stacks, from its plan to its last
+ * screen. Everything but the containers is the real code. {@code -Dordeal.seed} picks one stack.
+ */
+class WholeSearchTests {
+  private static final List<Integer> ROOMS = List.of(1, 2, 3, 4, 6, 8);
+
+  @TempDir private static Path folder;
+  private static List<Search> searches;
+
+  /** A search that has ended. */
+  private record Search(
+      MadeUpStack stack,
+      int room,
+      MadeUpSearch place,
+      SearchRecord record,
+      int exitCode,
+      String lastScreen) {
+    static Search of(MadeUpStack stack, int room) {
+      MadeUpSearch place = new MadeUpSearch(stack, room, folder);
+      try {
+        ClusterSearch.Result result = place.search();
+        SearchSummary summary = new SearchSummary(result, place.bounds());
+        return new Search(
+            stack,
+            room,
+            place,
+            result.page().search(),
+            summary.exitCode(),
+            summary.text(notes -> notes));
+      } catch (TrialException | IOException | RuntimeException e) {
+        throw new AssertionError(stack + " with room for " + room, e);
+      }
+    }
+
+    String log() {
+      return place.lines().stream()
+              .map(line -> line.time().toSeconds() + " " + line.text() + "\n")
+              .collect(Collectors.joining())
+          + lastScreen;
+    }
+
+    Stream<CallRow.Attempt> attempts() {
+      return record.calls().stream().flatMap(row -> row.attempts().stream());
+    }
+
+    /** Returns what must not depend on the number of copies. */
+    List<Object> outcome() {
+      return List.of(
+          exitCode,
+          record.recovery().stream()
+              .filter(cell -> cell.state().isFailure())
+              .map(cell -> cell.service() + " " + cell.fault() + " " + cell.state())
+              .toList(),
+          attempts().anyMatch(each -> each.state() == CallRow.State.FAILED),
+          record.warnings().stream()
+              .flatMap(each -> each.diagnoses().stream())
+              .map(Diagnosis::group)
+              .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public String toString() {
+      return "%s with room for %s:%n%s".formatted(stack, room, log());
+    }
+  }
+
+  @BeforeAll
+  static void search_each_stack_with_two_numbers_of_copies() {
+    Optional<Long> chosen = Optional.ofNullable(Long.getLong("ordeal.seed"));
+    searches =
+        chosen
+            .map(LongStream::of)
+            .orElse(LongStream.range(0, Rounds.of(500, 5_000)))
+            .parallel()
+            .mapToObj(MadeUpStack::draw)
+            .flatMap(
+                stack -> {
+                  SplittableRandom random = new SplittableRandom(~stack.seed());
+                  int first = random.nextInt(ROOMS.size());
+                  int second = (first + random.nextInt(1, ROOMS.size())) % ROOMS.size();
+                  return Stream.of(
+                      Search.of(stack, ROOMS.get(first)), Search.of(stack, ROOMS.get(second)));
+                })
+            .toList();
+  }
+
+  private static void holds(Predicate<MadeUpStack> which, Predicate<Search> law) {
+    List<Search> broken =
+        searches.stream().filter(each -> which.test(each.stack()) && !law.test(each)).toList();
+    assertThat(broken.stream().map(each -> each.stack().seed() + " " + each.stack().trait()))
+        .as(() -> broken.get(0).toString())
+        .isEmpty();
+  }
+
+  private static Predicate<MadeUpStack> is(Truth truth) {
+    return stack -> stack.trait().truth() == truth;
+  }
+
+  @Test
+  void the_search_ends_and_leaves_nothing_open() {
+    holds(any -> true, search -> search.record().ended());
+    holds(
+        is(Truth.FLAKY).negate(),
+        search ->
+            search.attempts().noneMatch(each -> each.state() == CallRow.State.SUSPECTED)
+                && search.record().recovery().stream()
+                    .map(RecoveryCell::state)
+                    .noneMatch(
+                        List.of(RecoveryCell.State.SUSPECTED, RecoveryCell.State.NOT_TRIED)
+                            ::contains));
+  }
+
+  @Test
+  void each_planted_failure_is_confirmed() {
+    holds(
+        is(Truth.FAILS),
+        search -> search.exitCode() == 1 && search.lastScreen().contains("FAILED"));
+  }
+
+  @Test
+  void no_sound_stack_fails_or_is_warned() {
+    holds(
+        is(Truth.SOUND), search -> search.exitCode() == 0 && search.record().warnings().isEmpty());
+  }
+
+  @Test
+  void a_late_recovery_is_only_a_warning() {
+    holds(
+        is(Truth.WARNED),
+        search -> search.exitCode() == 0 && search.lastScreen().contains("recovers late"));
+  }
+
+  @Test
+  void the_number_of_copies_changes_no_outcome() {
+    Map<Long, List<Object>> first =
+        searches.stream()
+            .collect(
+                Collectors.toMap(each -> each.stack().seed(), Search::outcome, (one, two) -> one));
+    holds(any -> true, search -> search.outcome().equals(first.get(search.stack().seed())));
+  }
+
+  @Test
+  void nothing_is_called_not_confirmed_that_was_not_repeated() {
+    holds(
+        any -> true,
+        search ->
+            search.attempts().filter(each -> each.state() == CallRow.State.NOT_CONFIRMED).count()
+                <= search.place().lines().stream()
+                    .filter(
+                        line -> line.text().matches("call from .*: repeating it on a fresh stack"))
+                    .count());
+  }
+
+  @Test
+  void only_the_write_that_is_lost_is_blamed() {
+    holds(
+        stack -> stack.is(Trait.LOSES_WRITE),
+        search ->
+            search.record().calls().stream()
+                .allMatch(
+                    row ->
+                        row.attempts().stream()
+                                .anyMatch(each -> each.state() == CallRow.State.FAILED)
+                            == row.request().equals("PUT /orders/*")));
+  }
+
+  @Test
+  void flaky_tests_are_called_flaky_and_blame_nothing_else() {
+    holds(
+        is(Truth.FLAKY),
+        search ->
+            search.exitCode() == 2
+                && search.lastScreen().contains("The tests are flaky")
+                && search.record().warnings().isEmpty()
+                && Stream.of("unreliable", "unsteady", "So Ordeal")
+                    .noneMatch(search.log()::contains));
+  }
+
+  @Test
+  void tests_that_never_pass_after_an_interrupted_run_get_one_line_and_no_blame() {
+    holds(
+        is(Truth.NO_VERDICT),
+        search ->
+            search.exitCode() == 2
+                && search.record().failures().isEmpty()
+                && search
+                        .lastScreen()
+                        .lines()
+                        .filter(line -> line.contains("The tests never pass again"))
+                        .count()
+                    == 1);
+  }
+
+  @Test
+  void a_table_begins_again_at_most_once_and_keeps_its_cells() {
+    holds(
+        any -> true,
+        search -> {
+          List<String> cells =
+              search.place().lines().stream()
+                  .map(MadeUpSearch.Line::text)
+                  .filter(line -> line.matches("\\w+, [a-z ]+: \\d+ s.*"))
+                  .map(line -> line.split(":", 2)[0])
+                  .toList();
+          return search.place().restartsAfterFaults() <= 1
+              && Set.copyOf(cells).size() == cells.size();
+        });
+  }
+
+  @Test
+  void an_outage_that_the_tests_notice_reads_at_least_its_minute() {
+    holds(
+        is(Truth.SOUND),
+        search ->
+            search.record().recovery().stream()
+                .filter(cell -> cell.fault().equals("outage"))
+                .allMatch(cell -> cell.impacts().get(0).failingSeconds() >= 55));
+  }
+}

@@ -1,0 +1,175 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.drive.commands.MadeUpStack.Trait;
+import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.InterruptedStart;
+import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.environment.egress.Egress;
+import dev.ordeal.harness.environment.egress.EgressPolicy;
+import dev.ordeal.harness.target.ServicesTarget.Service;
+import dev.ordeal.nemesis.Scheduler;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+
+/** The containers of a {@link MadeUpApplication}. */
+final class MadeUpContainers implements Containers {
+  private static final long SECOND = 1_000_000_000L;
+  private static final int CALLS_AT_START = 30;
+
+  private final MadeUpStack stack;
+  private final Scheduler loop;
+  private final List<Service> services;
+  private final MadeUpApplication application;
+  private final Egress egress;
+  private final BooleanSupplier hasStateOnHost;
+  private final long launchNanos;
+
+  MadeUpContainers(
+      MadeUpStack stack,
+      Scheduler loop,
+      List<Service> services,
+      MadeUpApplication application,
+      EgressPolicy policy,
+      BooleanSupplier hasStateOnHost) {
+    this.stack = stack;
+    this.loop = loop;
+    this.services = services;
+    this.application = application;
+    this.hasStateOnHost = hasStateOnHost;
+    egress = new Egress(policy, loop::now, true);
+    launchNanos = loop.now();
+  }
+
+  private Execution ending(Optional<String> error, String output, long nanos) {
+    CompletableFuture<Exit> exit = new CompletableFuture<>();
+    loop.schedule(
+        loop.now() + nanos,
+        () ->
+            exit.complete(
+                new Exit(
+                    OptionalInt.of(error.isPresent() ? 1 : 0),
+                    error.map("error: "::concat).orElse(output))));
+    return new Execution() {
+      @Override
+      public CompletionStage<Exit> exit() {
+        return exit;
+      }
+
+      @Override
+      public void kill() {}
+    };
+  }
+
+  @Override
+  public Execution runOnHost(List<String> command) {
+    Optional<String> error =
+        stack.is(Trait.STATE_ON_HOST) && !hasStateOnHost.getAsBoolean()
+            ? Optional.of("the token is unknown")
+            : application.runTests();
+    return ending(error, "", stack.run().toNanos());
+  }
+
+  private Execution runInService(String line) {
+    if (!line.startsWith("export ID=")) {
+      return ending(Optional.empty(), application.list(), SECOND / 10);
+    }
+    boolean isAccepted =
+        application.write(line.substring("export ID=".length(), line.indexOf(';')));
+    return ending(Optional.of("refused").filter(any -> !isAccepted), "", SECOND / 4);
+  }
+
+  @Override
+  public List<Container> containers() {
+    return services.stream()
+        .<Container>map(
+            each ->
+                new Container() {
+                  @Override
+                  public String service() {
+                    return each.name();
+                  }
+
+                  @Override
+                  public Optional<String> node() {
+                    return Optional.of(each.nodes().get(0));
+                  }
+
+                  @Override
+                  public Execution run(List<String> command) {
+                    return runInService(command.get(command.size() - 1));
+                  }
+                })
+        .toList();
+  }
+
+  @Override
+  public List<Status> statuses() {
+    return services.stream()
+        .map(
+            each ->
+                new Status(
+                    each.name(), Life.RUNNING, loop.now() - launchNanos, 0, List.of(), false))
+        .toList();
+  }
+
+  @Override
+  public InterruptedStart interruptStart(String service, int call) {
+    Optional<Long> killed = Optional.of(loop.now()).filter(any -> call <= CALLS_AT_START);
+    if (stack.is(Trait.LOCKED_AT_FIRST_START) && call == 24) {
+      application.lock();
+    }
+    return new InterruptedStart() {
+      @Override
+      public State advance() {
+        return new InterruptedStart.Started();
+      }
+
+      @Override
+      public Optional<Long> killedAtNanos() {
+        return killed;
+      }
+
+      @Override
+      public int calls() {
+        return Math.min(call, CALLS_AT_START);
+      }
+
+      @Override
+      public void disarm() {}
+    };
+  }
+
+  @Override
+  public void killForGood(String service) {
+    application.takeOut(service, Optional.empty());
+  }
+
+  @Override
+  public void leaveIdle(List<String> stopped) {}
+
+  @Override
+  public List<LogEntry> log(String service) {
+    return List.of();
+  }
+
+  @Override
+  public CallTaps taps(Optional<String> tests) {
+    return application;
+  }
+
+  @Override
+  public RequestSender sender(Set<String> some) {
+    return application;
+  }
+
+  @Override
+  public Optional<Egress> egress() {
+    return Optional.of(egress);
+  }
+}

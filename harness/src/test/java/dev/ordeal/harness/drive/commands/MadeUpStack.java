@@ -1,0 +1,118 @@
+package dev.ordeal.harness.drive.commands;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * A made-up application: the service api keeps records in db, and perhaps has a cache beside it.
+ * Its tests write a record of each kind, and read it back.
+ *
+ * @param kinds how many kinds of records there are
+ * @param hasFirstStart whether api declares that it depends on db
+ * @param hasItems whether the search has the commands write and list
+ * @param takesTraffic whether a request can be repeated at a steady rate, which takes long to play
+ * @param start how long api takes to start
+ * @param backOff how long api waits before it uses db again
+ */
+public record MadeUpStack(
+    long seed,
+    Trait trait,
+    boolean hasCache,
+    int kinds,
+    boolean hasFirstStart,
+    boolean hasItems,
+    boolean takesTraffic,
+    Duration run,
+    Duration start,
+    Duration backOff,
+    Duration limit) {
+  /** What a search must say of a stack. */
+  public enum Truth {
+    SOUND,
+    WARNED,
+    FAILS,
+    /** Its tests cannot judge it. */
+    NO_VERDICT,
+    FLAKY
+  }
+
+  /** What is special about a stack or its tests. */
+  public enum Trait {
+    PLAIN(Truth.SOUND),
+    SLOW_TO_START(Truth.SOUND),
+    /** It retries a broken call and stores the write, but the tests have a limit of latency. */
+    SLOW_RETRY(Truth.SOUND),
+    /** It confirms a write whose call is broken, and stores it some seconds later. */
+    LATE_WRITES(Truth.SOUND),
+    /** A restart of api ends the logins, so that the traffic is recorded anew beside the items. */
+    ENDS_LOGINS(Truth.SOUND),
+    /** Repeated writes fill a queue, and the tests fail until that is worked off. */
+    BACKLOG(Truth.SOUND),
+    /** The traffic reads only from api and db, but the tests need the cache too. */
+    UNREACHED_SERVICE(Truth.SOUND),
+    /** The tests pass only on the copy that has started last. */
+    STATE_ON_HOST(Truth.SOUND),
+    RECOVERS_LATE(Truth.WARNED),
+    STUCK_AFTER_KILL(Truth.FAILS),
+    STUCK_AFTER_FAILOVER(Truth.FAILS),
+    STUCK_AFTER_CALL(Truth.FAILS),
+    /** Every third run fails after a kill of db, until api is restarted. */
+    KEEPS_RELAPSING(Truth.FAILS),
+    /** Each broken call takes a connection from a pool that no single call can empty. */
+    LEAKS_SLOWLY(Truth.FAILS),
+    /** The last kind of record is confirmed and lost. The kinds before it are only late. */
+    LOSES_WRITE(Truth.FAILS),
+    /** A broken call leaves a lock in db. */
+    LOCKED_BY_CALL(Truth.FAILS),
+    LOCKED_AT_FIRST_START(Truth.FAILS),
+    LOSES_ITEMS(Truth.FAILS),
+    DOUBLES_ITEMS(Truth.FAILS),
+    /** A run of the tests that fails leaves data on which all later runs fail. */
+    TESTS_LEAVE_DATA(Truth.NO_VERDICT),
+    FLAKY_TESTS(Truth.FLAKY);
+
+    private final Truth truth;
+
+    Trait(Truth truth) {
+      this.truth = truth;
+    }
+
+    public Truth truth() {
+      return truth;
+    }
+
+    boolean isAnyOf(Trait... some) {
+      return List.of(some).contains(this);
+    }
+  }
+
+  public static MadeUpStack draw(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    Trait trait = Trait.values()[(int) (seed % Trait.values().length)];
+    Duration limit = Duration.ofSeconds(random.nextInt(3) == 0 ? 180 : 30);
+    return new MadeUpStack(
+        seed,
+        trait,
+        trait == Trait.UNREACHED_SERVICE || random.nextInt(4) == 0,
+        trait.isAnyOf(Trait.LOSES_WRITE, Trait.LEAKS_SLOWLY) ? 3 : 1 + random.nextInt(2),
+        trait == Trait.LOCKED_AT_FIRST_START || random.nextInt(3) == 0,
+        trait.isAnyOf(Trait.LOSES_ITEMS, Trait.DOUBLES_ITEMS, Trait.ENDS_LOGINS),
+        trait.isAnyOf(Trait.ENDS_LOGINS, Trait.BACKLOG, Trait.UNREACHED_SERVICE)
+            || random.nextInt(25) == 0,
+        Duration.ofMillis(
+            trait.isAnyOf(Trait.FLAKY_TESTS, Trait.LEAKS_SLOWLY)
+                ? random.nextInt(50, 500)
+                : 50L << random.nextInt(8)),
+        Duration.ofSeconds(
+            trait == Trait.SLOW_TO_START ? random.nextInt(10, 28) : random.nextInt(3)),
+        trait == Trait.RECOVERS_LATE
+            ? limit.plusSeconds(random.nextInt(15, 30))
+            : Duration.ofSeconds(random.nextInt(12)),
+        limit);
+  }
+
+  public boolean is(Trait other) {
+    return trait == other;
+  }
+}

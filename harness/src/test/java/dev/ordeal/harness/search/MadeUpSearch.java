@@ -1,0 +1,246 @@
+package dev.ordeal.harness.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.check.Budget;
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.drive.commands.CommandChecker;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.harness.drive.commands.MadeUpCopy;
+import dev.ordeal.harness.drive.commands.MadeUpStack;
+import dev.ordeal.harness.drive.commands.VirtualTime;
+import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.harness.environment.egress.EgressPolicy;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.harness.recovery.real.CopyScenarios;
+import dev.ordeal.harness.recovery.table.Command;
+import dev.ordeal.harness.recovery.table.CopyWork;
+import dev.ordeal.harness.recovery.table.Place;
+import dev.ordeal.harness.recovery.table.Setup;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.History;
+import dev.ordeal.history.HistoryWriter;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.search.RecoveryCell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Runs the whole search of a {@link MadeUpStack} in virtual time, as {@code explore} does. */
+public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgress {
+  private static final long SECOND = 1_000_000_000L;
+
+  /** A search that has not ended by then never will. */
+  private static final Duration LONGEST = Duration.ofHours(12);
+
+  private static final Registry REGISTRY = Registry.load();
+
+  /** A line that the search has printed. */
+  public record Line(Duration time, String text) {}
+
+  private final MadeUpStack stack;
+  private final int room;
+  private final SearchPlan plan;
+  private final VirtualTime time = new VirtualTime();
+  private final TrialLoop loop = time.newLoop();
+  private final EgressPolicy egress = new EgressPolicy();
+  private final List<Line> lines = new ArrayList<>();
+
+  private final Set<Setup> setupsAfterFaults = new HashSet<>();
+  private final AtomicInteger launches = new AtomicInteger();
+  private CopyScenarios scenarios;
+  private Optional<TrialPlan> trialPlan = Optional.empty();
+  private int running;
+
+  /** Prepares a default search on a machine with room for these many copies. */
+  public MadeUpSearch(MadeUpStack stack, int room, Path folder) {
+    this.stack = stack;
+    this.room = room;
+    ExplorationSpace space =
+        ExplorationSpace.of(
+            MadeUpTarget.of(stack),
+            new CommandWorkload(
+                new CommandWorkload()
+                    .settings()
+                    .with(CommandWorkload.TRAFFIC, TrafficMode.AUTO)
+                    .with(CommandWorkload.RECOVERY_LIMIT, stack.limit())),
+            REGISTRY.faults(),
+            ExplorationSpace.DEFAULT);
+    plan =
+        new SearchPlan(
+            SearchPlan.nameOf(space),
+            space,
+            REGISTRY,
+            new Explorer.Bounds(
+                1,
+                Long.MAX_VALUE,
+                Duration.ofMinutes(1),
+                Integer.MAX_VALUE,
+                SearchPlan.ANY_THREADS),
+            SearchPlan.Ending.MAIN_FAULTS,
+            1,
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            Set.of(),
+            folder.resolve(stack.seed() + "-" + room),
+            new Commands("explore", Optional.empty(), (file, settings) -> "recheck " + file));
+  }
+
+  public ClusterSearch.Result search() throws TrialException, IOException {
+    RealSearch.Places here =
+        (setup, given) -> {
+          scenarios = given;
+          return this;
+        };
+    return new RealSearch(plan, this, () -> time.now() > LONGEST.toNanos(), here).run();
+  }
+
+  public Explorer.Bounds bounds() {
+    return plan.bounds();
+  }
+
+  /** Returns what it has printed before its last screen. */
+  public List<Line> lines() {
+    return lines;
+  }
+
+  /** Returns how often its copies were run in another way once there had been a fault. */
+  public int restartsAfterFaults() {
+    return setupsAfterFaults.size() - 1;
+  }
+
+  @Override
+  public Optional<TrialResult> run(CopyWork work) throws IOException {
+    Command.Launch launch = work.launch();
+    int number = launches.incrementAndGet();
+    if (!setupsAfterFaults.isEmpty()) {
+      setupsAfterFaults.add(launch.setup());
+    }
+    assertThat(++running).as("copies").isLessThanOrEqualTo(room);
+    MadeUpCopy copy =
+        new MadeUpCopy(
+            stack, time.newLoop(), launch.setup().stack(), egress, () -> launches.get() == number);
+    copy.sleepUntil(time.now() + 2 * SECOND);
+    List<Event> history = new ArrayList<>();
+    copy.run(
+        work,
+        plan.space().workload().settings().with(CommandWorkload.TRAFFIC, launch.setup().traffic()),
+        new HistoryWriter() {
+          @Override
+          public void append(Event event) {
+            history.add(event);
+          }
+
+          @Override
+          public void close() {}
+        });
+    running--;
+    if (copy.effective() > 0) {
+      setupsAfterFaults.add(launch.setup());
+    }
+    if (work.lastResult().filter(result -> result.outcome().isFailure()).isEmpty()) {
+      return Optional.of(
+          result(
+              launch,
+              new RunDirectory(plan.store().resolve("copy-" + number), "table", Instant.EPOCH),
+              new Verdict.Unknown("")));
+    }
+    RunDirectory run =
+        new RunDirectory(
+            Files.createDirectories(plan.store().resolve("table/copy-" + number)),
+            "table",
+            Instant.EPOCH);
+    return Optional.of(
+        result(launch, run, new CommandChecker().check(new History(history), Budget.DEFAULT)));
+  }
+
+  private TrialResult result(Command.Launch launch, RunDirectory run, Verdict verdict) {
+    trialPlan = trialPlan.or(() -> Optional.of(scenarios.of(launch).plan()));
+    return new TrialResult(trialPlan.get(), run, List.of(), verdict, List.of(), Optional.empty());
+  }
+
+  @Override
+  public void say(String words) {
+    lines.add(new Line(Duration.ofNanos(time.now()), words));
+  }
+
+  @Override
+  public void filled(RecoveryCell cell) {
+    say(cell.line());
+  }
+
+  @Override
+  public TrialLoop loop() {
+    return loop;
+  }
+
+  @Override
+  public Duration glance() {
+    return Duration.ofSeconds(30);
+  }
+
+  @Override
+  public RealStack.Copies copies() {
+    return this;
+  }
+
+  @Override
+  public void inThread(Runnable work) {
+    time.start(work);
+  }
+
+  @Override
+  public Environment environment(boolean onlyCreates, Duration startLimit) {
+    throw new UnsupportedOperationException("a made-up copy has no environment");
+  }
+
+  @Override
+  public boolean runAlone() {
+    return false;
+  }
+
+  @Override
+  public Optional<String> obstacle() {
+    return Optional.empty();
+  }
+
+  @Override
+  public EgressPolicy egress() {
+    return egress;
+  }
+
+  @Override
+  public List<String> hindrances() {
+    return List.of();
+  }
+
+  @Override
+  public boolean keepsClients() {
+    return false;
+  }
+
+  @Override
+  public RealStack.Fit fit(boolean isStarting) {
+    return new RealStack.Fit(room, 2, Optional.empty());
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,51 @@
+package dev.ordeal.harness.recovery;
+
+import dev.ordeal.harness.recovery.calls.CallMap;
+import java.util.List;
+
+/** What a check tells the {@link Coordinator} of its copy. */
+public sealed interface CopyEvent {
+  /** The copy waits for something, such as an image. */
+  record Working(String activity) implements CopyEvent {}
+
+  /** Words for the user about a start that fails. */
+  record Says(String words) implements CopyEvent {}
+
+  /** The tests have passed on the fresh copy. */
+  record Started(Baseline baseline) implements CopyEvent {}
+
+  /** A run of the tests has ended. */
+  record Observed(Observation run) implements CopyEvent {
+    public String activity() {
+      return run.isGood()
+          ? "watching whether the tests keep passing"
+          : "waiting for the tests to pass: %.200s".formatted(run.problem());
+    }
+  }
+
+  /** The copy has begun the traffic that its faults will meet. */
+  record Sends(TrafficNote traffic) implements CopyEvent {}
+
+  /** The calls of the stack are known. It comes at each step that needs them. */
+  record Learned(CallMap calls) implements CopyEvent {}
+
+  /**
+   * The stack is slow to recover. It comes once in a check.
+   *
+   * @param evidence a sentence, and then what the logs add to it
+   */
+  record Suspected(List<String> evidence) implements CopyEvent {}
+
+  /** A restart of this service alone has repaired the stack. */
+  record FoundStuck(String service) implements CopyEvent {}
+
+  /**
+   * A check has its result, or a start has failed.
+   *
+   * @param tookEffect whether a fault since the last result was seen to take effect
+   */
+  record Decided(RecoveryResult result, boolean tookEffect) implements CopyEvent {}
+
+  /** The copy has ended its command on the host. */
+  record EndsTurn() implements CopyEvent {}
+}

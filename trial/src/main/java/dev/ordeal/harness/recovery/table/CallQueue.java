@@ -1,0 +1,253 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.harness.recovery.calls.CallOrder;
+import dev.ordeal.harness.recovery.table.Job.Kind;
+import dev.ordeal.harness.walk.Call;
+import dev.ordeal.harness.walk.WalkStep.BreakCall;
+import dev.ordeal.report.search.CallFault;
+import dev.ordeal.report.search.CallRow;
+import dev.ordeal.report.search.Diagnosis;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The calls of a stack, and the order and time in which their questions get a first look. */
+final class CallQueue {
+  /**
+   * With the start of a stack, and a repeat on a fresh copy, a search then takes about ten minutes.
+   */
+  private static final Duration FOR_DROPS = Duration.ofMinutes(5);
+
+  /** A held reply takes a minute, and each pair of services should get one. */
+  private static final Duration FOR_HOLDS = FOR_DROPS.plusMinutes(2);
+
+  /** Each unclear call costs copies, and tests that stumble once will do so again. */
+  private static final int MOST_UNCLEAR = 3;
+
+  /** Docker waits longer and longer before it starts a service that keeps crashing. */
+  private static final int CRASHES_IN_A_ROW = 3;
+
+  private final Optional<UnaryOperator<List<BreakCall>>> share;
+  private final Duration limit;
+  private final Consumer<Command> output;
+  private final List<Question> questions = new ArrayList<>();
+  private final Map<String, Integer> crashes = new HashMap<>();
+  private Optional<List<CallMap.Entry>> entries = Optional.empty();
+  private Optional<String> obstacle = Optional.empty();
+  private boolean takesDrops = true;
+  private boolean takesHolds = true;
+  private Duration spent = Duration.ZERO;
+
+  /**
+   * Plans the calls of a search.
+   *
+   * @param share picks the faults that it tries; empty if it breaks no calls
+   */
+  CallQueue(
+      Optional<UnaryOperator<List<BreakCall>>> share, Duration limit, Consumer<Command> output) {
+    this.share = share;
+    this.limit = limit;
+    this.output = output;
+  }
+
+  private static BreakCall stepOf(Question call) {
+    return (BreakCall) call.fault().steps().get(0);
+  }
+
+  private void add(BreakCall step) {
+    questions.add(new Question(Question.Fault.of(step, limit)));
+  }
+
+  private void note(String words) {
+    output.accept(new Command.Note(words));
+  }
+
+  void learned(CallMap map) {
+    entries = Optional.of(map.entries());
+    obstacle = map.obstacle();
+    map.remarks().forEach(this::note);
+    obstacle.ifPresent(why -> note("no call is broken, since " + why));
+    share.orElseThrow().apply(CallOrder.of(map)).forEach(this::add);
+    if (!questions.isEmpty()) {
+      output.accept(
+          new Command.Say(
+              "the tests cause %s between services, which Ordeal can break in %s"
+                  .formatted(
+                      Phrases.count(map.entries().size(), "call"),
+                      Phrases.count(questions.size(), "way"))));
+    }
+  }
+
+  /** Says why no call could be broken, although that was planned. */
+  Optional<String> obstacle() {
+    return obstacle;
+  }
+
+  void takeNoMore() {
+    takesDrops = false;
+    takesHolds = false;
+  }
+
+  /** Counts time in which a copy has taken first looks, and ends those once it is used up. */
+  void spend(long nanos) {
+    spent = spent.plusNanos(nanos);
+    takesDrops &= spent.compareTo(FOR_DROPS) <= 0;
+    takesHolds &= spent.compareTo(FOR_HOLDS) <= 0;
+  }
+
+  /** Estimates how long the first looks will go on. Each takes two runs of the tests. */
+  Duration timeLeft(Baseline first) {
+    Duration needed =
+        Duration.ofNanos(2 * first.runNanos()).plusSeconds(1).multipliedBy(waiting().count());
+    return Collections.min(List.of(needed, FOR_DROPS.minus(spent)));
+  }
+
+  /** After a stuck stack or a lost item, each further call of those services would wait as long. */
+  private Stream<Question> waiting() {
+    Set<String> blocked =
+        questions.stream()
+            .filter(each -> each.hasBegun() && !each.isSettledAs(Outcome::isPass))
+            .filter(
+                each ->
+                    each.report(Kind.SHARED)
+                        .map(Report::result)
+                        .filter(CallQueue::takesLong)
+                        .isPresent())
+            .map(each -> each.fault().target())
+            .collect(Collectors.toSet());
+    return questions.stream()
+        .filter(each -> !each.hasBegun() && !blocked.contains(each.fault().target()))
+        .filter(each -> stepOf(each).way().isLasting() ? takesHolds : takesDrops);
+  }
+
+  private static boolean takesLong(RecoveryResult look) {
+    return look.outcome() == Outcome.BROKEN
+        || look.otherCause() == OtherCause.LEFTOVERS
+        || look.wrongItems() > 0;
+  }
+
+  /** Returns the next job of the copy that takes first looks. */
+  Optional<Job> nextLook() {
+    if (entries.isEmpty()) {
+      return Optional.<Job>of(new Job.LearnCalls()).filter(any -> share.isPresent() && takesDrops);
+    }
+    return waiting()
+        .min(
+            Comparator.comparing(
+                each -> crashes.getOrDefault(each.fault().target(), 0) >= CRASHES_IN_A_ROW))
+        .map(each -> each.trial(Kind.SHARED));
+  }
+
+  /** Returns a job that mostly waits, and so can run beside that copy. */
+  Optional<Job> nextHold() {
+    return waiting()
+        .filter(each -> stepOf(each).way().isLasting())
+        .findFirst()
+        .map(each -> each.trial(Kind.SHARED));
+  }
+
+  /** Hears how a job with calls has ended. */
+  void learn(Report report) {
+    if (!(report.job() instanceof Job.Trial trial)) {
+      if (!report.isPass()) {
+        entries = Optional.of(List.of());
+        note("no call is broken. " + report.result().words());
+        obstacle = Optional.of(report.result().words().replaceFirst("\\.$", ""));
+      }
+    } else if (report
+        .finding()
+        .filter(found -> found.symptom() == Diagnosis.Symptom.CRASHES)
+        .isPresent()) {
+      crashes.merge(trial.question().fault().target(), 1, Integer::sum);
+    } else if (trial.kind() == Kind.SHARED
+        && report.isPass()
+        && report.finding().isEmpty()
+        && report.result().details().brokenCalls() == 1
+        && stepOf(trial.question()).resends() > 0
+        && takesDrops) {
+      add(CallOrder.inRuns(stepOf(trial.question())));
+    }
+  }
+
+  /** Hears that a question has its answer. */
+  void settled() {
+    if (takesHolds
+        && questions.stream().filter(each -> each.isSettledAs(Outcome.UNCLEAR::equals)).count()
+            >= MOST_UNCLEAR) {
+      takeNoMore();
+      note(
+          "no further call is broken, since the result was unclear for " + MOST_UNCLEAR + " calls");
+    }
+  }
+
+  /** Returns each call with what breaking it has done so far. */
+  List<CallRow> rows() {
+    Map<Call, List<CallRow.Attempt>> byCall =
+        questions.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> stepOf(each).call(),
+                    Collectors.mapping(CallQueue::attempt, Collectors.toList())));
+    return entries.orElse(List.of()).stream()
+        .map(
+            entry ->
+                new CallRow(
+                        entry.call().request().map(Call.Request::words).orElse(""),
+                        entry.position(),
+                        entry.call().caller(),
+                        entry.call().dependency(),
+                        entry.call().name(),
+                        List.of())
+                    .with(byCall.getOrDefault(entry.call(), List.of())))
+        .toList();
+  }
+
+  private static CallRow.Attempt attempt(Question call) {
+    CallFault way = stepOf(call).way();
+    Optional<String> suspicion =
+        call.report(Kind.SHARED)
+            .filter(look -> !look.isPass())
+            .flatMap(Report::finding)
+            .map(Diagnosis::title)
+            .or(call::evidence);
+    if (call.answer().isEmpty()) {
+      return new CallRow.Attempt(
+          way,
+          suspicion.isPresent() ? CallRow.State.SUSPECTED : CallRow.State.LEFT_OUT,
+          suspicion.orElse(""));
+    }
+    RecoveryResult result = call.answer().get().result();
+    Optional<String> finding = call.answer().get().trial().finding().map(Diagnosis::title);
+    if (result.outcome().isFailure()) {
+      return new CallRow.Attempt(way, CallRow.State.FAILED, finding.orElseThrow());
+    } else if (!result.outcome().isPass()) {
+      String which =
+          result.otherCause() == OtherCause.LEFTOVERS ? "" : stepOf(call).call().words() + ". ";
+      return new CallRow.Attempt(way, CallRow.State.UNCLEAR, which + result.words());
+    } else if (result.details().brokenCalls() == 0) {
+      return new CallRow.Attempt(way, CallRow.State.NOT_MET, "");
+    } else if (finding.isPresent()) {
+      return new CallRow.Attempt(way, CallRow.State.WARNING, finding.get());
+    } else if (suspicion.isPresent() && call.report(Kind.ALONE).isPresent()) {
+      return new CallRow.Attempt(way, CallRow.State.NOT_CONFIRMED, suspicion.get());
+    }
+    return new CallRow.Attempt(
+        way, result.passedInFault() ? CallRow.State.HANDLED : CallRow.State.RECOVERED, "");
+  }
+}

@@ -1,0 +1,36 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.harness.recovery.CopyEvent;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.Urgency;
+
+/** What the {@link TableMachine} hears. */
+public sealed interface Event {
+  /** Time has passed. */
+  record Tick() implements Event {}
+
+  /** The answer to {@link Command.WakeAt}. */
+  record TurnDue() implements Event {}
+
+  /** The search is to end now, without finishing the questions that have begun. */
+  record Stop() implements Event {}
+
+  /** The answer to {@link Command.Measure}. */
+  record Measured(Room room, boolean isOfStart) implements Event {}
+
+  /** The check of a copy has something to tell. */
+  record Told(Copy copy, CopyEvent news) implements Event {}
+
+  /** A copy wants to run a command on the host. */
+  record WantsTurn(Copy copy, Urgency urgency) implements Event {}
+
+  /** The tests pass on a copy, and it has nothing to do. */
+  record WantsJob(Copy copy) implements Event {}
+
+  record Finished(Copy copy, Report report) implements Event {}
+
+  /** The tests have never passed on a copy. */
+  record FailedToStart(Copy copy, RecoveryResult why) implements Event {}
+
+  record Removed(Copy copy) implements Event {}
+}

@@ -1,0 +1,355 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.Patience;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
+import dev.ordeal.harness.recovery.ServiceFault;
+import dev.ordeal.harness.recovery.table.Job.Kind;
+import dev.ordeal.harness.walk.Call;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.BreakCall;
+import dev.ordeal.report.search.Diagnosis;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Whether a stack survives one fault: a cell, a broken call, or an interrupted first start. It
+ * holds the trials of that fault so far, and says what follows from them.
+ */
+public final class Question {
+  /**
+   * The fault of a question.
+   *
+   * @param target the service that gets it, or the two services of its call
+   * @param undisturbed the same fault, with no run of the tests during or just after it
+   * @param cell its place in the table; empty for a call
+   */
+  public record Fault(
+      String name,
+      String target,
+      ServiceFault.Group group,
+      List<WalkStep> steps,
+      List<WalkStep> undisturbed,
+      Optional<Cell> cell) {
+    static Fault of(Cell cell, RecoveryTrials trials, Duration limit) {
+      return new Fault(
+          cell.name(),
+          cell.service().name(),
+          cell.fault().group(),
+          trials.steps(cell),
+          trials.undisturbedSteps(cell, limit),
+          Optional.of(cell));
+    }
+
+    static Fault of(BreakCall step, Duration limit) {
+      String pair = step.call().caller() + " to " + step.call().dependency();
+      return new Fault(
+          "call from %s (%s), %s".formatted(pair, step.call().words(), step.way().heading()),
+          pair,
+          ServiceFault.Group.BROKEN_CALL,
+          List.of(step),
+          List.of(
+              new BreakCall(step.way(), step.call(), step.position(), 0, 1),
+              new WalkStep.Wait(limit.toNanos())),
+          Optional.empty());
+    }
+  }
+
+  /** A result that is settled, and the trial that has shown it. */
+  public record Answer(RecoveryResult result, Report trial) {}
+
+  /** What a question needs next. */
+  sealed interface Next {}
+
+  /** The result of this trial, which may be running already. */
+  record Try(Kind kind) implements Next {}
+
+  /** This trial decides the question, once its control has passed. */
+  record Believe(Report report) implements Next {}
+
+  /** The fault has failed in this trial, but not in its repeat. */
+  record Doubt(Report once) implements Next {}
+
+  private final Fault fault;
+  private final Set<Kind> begun = EnumSet.noneOf(Kind.class);
+  private final Set<Kind> suspected = EnumSet.noneOf(Kind.class);
+  private final Map<Kind, Report> reports = new EnumMap<>(Kind.class);
+
+  /** The questions that its shared copy had served before. */
+  private List<Question> earlier = List.of();
+
+  private boolean isReopened;
+  private Optional<String> evidence = Optional.empty();
+  private Optional<Answer> answer = Optional.empty();
+
+  Question(Fault fault) {
+    this.fault = fault;
+  }
+
+  public Fault fault() {
+    return fault;
+  }
+
+  boolean isCall() {
+    return fault.group() == ServiceFault.Group.BROKEN_CALL;
+  }
+
+  boolean isFirstStart() {
+    return fault.group() == ServiceFault.Group.FIRST_START;
+  }
+
+  /** Returns whether both faults hit the same services, and are likely to fail alike. */
+  boolean isLike(Question other) {
+    return fault.group() == other.fault.group() && fault.target().equals(other.fault.target());
+  }
+
+  /**
+   * Returns one of its trials. A broken call leaves the stack working, so none awaits it between.
+   */
+  Job.Trial trial(Kind kind) {
+    List<WalkStep> steps = new ArrayList<>();
+    for (Question each : kind == Kind.AFTER_EARLIER ? earlier : List.<Question>of()) {
+      steps.addAll(each.fault.steps());
+      if (!isCall()) {
+        steps.add(new WalkStep.AwaitSuite());
+      }
+    }
+    steps.addAll(kind == Kind.UNDISTURBED ? fault.undisturbed() : fault.steps());
+    return new Job.Trial(this, kind, steps);
+  }
+
+  List<Question> earlier() {
+    return earlier;
+  }
+
+  void begin(Kind kind, List<Question> served) {
+    begun.add(kind);
+    if (kind == Kind.SHARED) {
+      earlier = served;
+    }
+  }
+
+  boolean hasBegun() {
+    return !begun.isEmpty();
+  }
+
+  boolean hasBegun(Kind kind) {
+    return begun.contains(kind);
+  }
+
+  boolean isOpen() {
+    return hasBegun() && answer.isEmpty();
+  }
+
+  void add(Kind kind, Report report) {
+    reports.put(kind, report);
+  }
+
+  Optional<Report> report(Kind kind) {
+    return Optional.ofNullable(reports.get(kind));
+  }
+
+  void settle(Answer given) {
+    answer = Optional.of(given);
+  }
+
+  public Optional<Answer> answer() {
+    return answer;
+  }
+
+  boolean isSettledAs(Predicate<Outcome> test) {
+    return answer.isPresent() && test.test(answer.get().result().outcome());
+  }
+
+  /** Returns whether it has been decided without its fault having come. */
+  boolean hadNoEffect() {
+    return answer.isPresent() && reports.values().stream().noneMatch(Report::tookEffect);
+  }
+
+  boolean isConfirmed() {
+    return isSettledAs(Outcome::isFailure);
+  }
+
+  /** Forgets its trials, since something else than the stack may have caused their results. */
+  void forget() {
+    begun.clear();
+    suspected.clear();
+    reports.clear();
+    evidence = Optional.empty();
+    answer = Optional.empty();
+  }
+
+  /** Opens it again, since its fault has failed in the trial of a later question. */
+  void reopen(Report failed) {
+    isReopened = true;
+    reports.clear();
+    begun.clear();
+    begun.add(Kind.ALONE);
+    reports.put(Kind.ALONE, failed);
+    answer = Optional.empty();
+  }
+
+  /** Notes that a trial fails or is slow to recover, and returns whether that is news. */
+  boolean suspect(Kind kind, String words) {
+    suspected.add(kind);
+    boolean isNews = evidence.isEmpty();
+    evidence = evidence.or(() -> Optional.of(words));
+    return isNews;
+  }
+
+  /** Returns why it was first suspected. */
+  Optional<String> evidence() {
+    return evidence;
+  }
+
+  boolean isSuspected() {
+    return isOpen() && evidence.isPresent();
+  }
+
+  /** Returns whether its failure is being seen a second time, which vouches for those like it. */
+  boolean isBeingRepeated() {
+    return isSuspected()
+        && Stream.of(Kind.SHARED, Kind.RESTARTS, Kind.AGAIN).anyMatch(begun::contains);
+  }
+
+  /**
+   * Returns whether the first looks at two calls have shown the same failure. A write can be lost
+   * in one request and only late in another, so each request must show its own loss.
+   */
+  boolean failsLike(Question other) {
+    return isCall()
+        && isLike(other)
+        && failureAtFirstLook().isPresent()
+        && failureAtFirstLook().equals(other.failureAtFirstLook());
+  }
+
+  private record Likeness(String group, Optional<Call.Request> request) {}
+
+  private Optional<Likeness> failureAtFirstLook() {
+    Call call = ((BreakCall) fault.steps().get(0)).call();
+    return report(Kind.SHARED)
+        .filter(look -> look.outcome().isFailure())
+        .flatMap(Report::finding)
+        .map(
+            found ->
+                new Likeness(
+                    found.group(),
+                    call.request()
+                        .filter(
+                            any -> found.symptom() == Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE)));
+  }
+
+  private boolean mayBeLeftovers(Report report) {
+    return report.result().otherCause() == OtherCause.LEFTOVERS && !isFirstStart();
+  }
+
+  /** Returns the trial that it will need if the one that is suspected now goes on failing. */
+  Optional<Kind> likelyNeed() {
+    // A first look restarts the services itself.
+    Optional<Report> restarts = report(isCall() ? Kind.SHARED : Kind.RESTARTS);
+    if (restarts.filter(this::mayBeLeftovers).isPresent() && hasBegun(Kind.ALONE)) {
+      return Optional.of(Kind.UNDISTURBED)
+          .filter(kind -> !reports.containsKey(Kind.ALONE) && !hasBegun(kind));
+    }
+    Kind waiting = hasBegun(Kind.ALONE) && !isCall() ? Kind.ALONE : Kind.SHARED;
+    return Optional.of(waiting == Kind.SHARED ? Kind.ALONE : Kind.RESTARTS)
+        .filter(
+            kind ->
+                suspected.contains(waiting) && !reports.containsKey(waiting) && !hasBegun(kind));
+  }
+
+  /**
+   * Decides from the trials that have ended. Those that were begun early change nothing, unless
+   * they have seen a failure.
+   *
+   * @param needsRepeat whether one failure on a fresh copy is too little
+   */
+  Next next(Duration limit, boolean needsRepeat) {
+    Optional<Report> shared = report(Kind.SHARED);
+    if (hasBegun(Kind.SHARED) && shared.filter(report -> !report.isPass()).isEmpty()) {
+      return shared.map(this::passed).orElse(new Try(Kind.SHARED));
+    }
+    if (!reports.containsKey(Kind.ALONE)) {
+      return new Try(Kind.ALONE);
+    }
+    Report proof = reports.get(Kind.ALONE);
+    if (shared.isPresent() && contradicts(proof, shared.get(), limit)) {
+      if (earlier.isEmpty()) {
+        return new Doubt(shared.get());
+      }
+      if (!reports.containsKey(Kind.AFTER_EARLIER)) {
+        return new Try(Kind.AFTER_EARLIER);
+      }
+      proof = reports.get(Kind.AFTER_EARLIER);
+      if (failedEarlier(proof).isPresent() || contradicts(proof, shared.get(), limit)) {
+        return new Doubt(shared.get());
+      }
+    }
+    if (proof.isPass()) {
+      return passed(proof);
+    }
+    if (mayBeLeftovers(proof)) {
+      Report unclear = proof;
+      return report(Kind.UNDISTURBED)
+          .<Next>map(quiet -> new Believe(quiet.outcome().isFailure() ? quiet : unclear))
+          .orElse(new Try(Kind.UNDISTURBED));
+    }
+    return proof.outcome().isFailure() && shared.isEmpty() && needsRepeat && !isReopened
+        ? repeated(proof)
+        : new Believe(proof);
+  }
+
+  /** Returns whether a repeat has passed, and leaves unexplained what a shared copy has shown. */
+  private static boolean contradicts(Report again, Report first, Duration limit) {
+    if (first.job().patience() != Patience.FIRST_LOOK) {
+      return again.result().contradicts(first.result(), limit);
+    }
+    // A first look waits only briefly for a write, and Docker is slow to restart a service that
+    // keeps crashing.
+    boolean isStuck =
+        first.outcome() == Outcome.BROKEN || first.result().otherCause() == OtherCause.LEFTOVERS;
+    boolean isExplained =
+        isStuck
+            ? again.outcome() == Outcome.RECOVERED_AFTER_CRASH
+                || 2 * again.result().millis()
+                    > Math.max(first.result().millis(), Baseline.SLACK.toMillis() / 2)
+            : first.outcome() == Outcome.LOST || first.outcome() == Outcome.UNCLEAR;
+    return again.isPass() && !(again.tookEffect() && isExplained);
+  }
+
+  private Next repeated(Report proof) {
+    Kind second = proof.outcome() == Outcome.BROKEN ? Kind.RESTARTS : Kind.AGAIN;
+    return report(second)
+        .<Next>map(again -> again.isPass() ? new Doubt(proof) : new Believe(proof))
+        .orElse(new Try(second));
+  }
+
+  /** A pass never hides a failure of another trial, unless that one has waited only briefly. */
+  private Next passed(Report pass) {
+    return reports.values().stream()
+        .filter(Report::provesFailure)
+        .findFirst()
+        .<Next>map(Doubt::new)
+        .orElse(new Believe(pass));
+  }
+
+  /** Returns the earlier question at which a trial has failed before it reached its own fault. */
+  Optional<Question> failedEarlier(Report afterEarlier) {
+    return earlier.stream()
+        .filter(any -> !isCall())
+        .skip(afterEarlier.results().size() - 1L)
+        .findFirst();
+  }
+}

@@ -1,0 +1,467 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.CopyEvent;
+import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.harness.walk.WalkStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Makes every decision of a search of real copies. It takes {@link Event}s and gives {@link
+ * Command}s, in one thread, and does no I/O and reads no clock.
+ */
+public final class TableMachine {
+  /** A further copy shares the machine, and so gets this many times as long as the first. */
+  private static final int SLOWER_START = 4;
+
+  private static final long SLOW_START_NANOS = 5_000_000_000L;
+
+  /** A first copy with less time to start is not slowed down by others. */
+  private static final long LEAST_HALF_NANOS = 60_000_000_000L;
+
+  /** What holds from one beginning of the table to the next. */
+  private final class Beginning {
+    final Dispatcher dispatcher;
+    final Turns turns = new Turns();
+
+    /** The note that follows once the first copy has shown that the tests are not flaky. */
+    Optional<String> proof;
+
+    Optional<Baseline> baseline = Optional.empty();
+    Optional<Unfit> unfit = Optional.empty();
+
+    /** How long the set-up and the tests of the first copy took to pass. */
+    long firstStartNanos;
+
+    /** How long the latest copy took from its launch until its tests passed. */
+    long lastLaunchNanos;
+
+    /** Whether the first copy waits to hear if it is to stay without faults beside others. */
+    boolean isMeasuring;
+
+    boolean isStartSlow;
+    boolean isStartOverdue;
+    boolean hasFlaked;
+
+    Beginning(Optional<String> proof, WalkStep.WatchSuite firstControl) {
+      this.proof = proof;
+      dispatcher = new Dispatcher(planner, calls, firstControl, TableMachine.this::give);
+    }
+  }
+
+  /**
+   * Why the tests can judge no fault.
+   *
+   * @param hasStarted whether they had passed on that copy
+   * @param wasAmongCopies whether another copy may be the cause
+   */
+  private record Unfit(RecoveryResult result, boolean hasStarted, boolean wasAmongCopies) {}
+
+  private final TablePlan plan;
+  private final RealStack.Copies copies;
+  private final TablePlanner planner;
+  private final CallQueue calls;
+  private final Remedies remedies;
+  private final TableResults results;
+  private final long startNanos;
+  private final List<Command> commands = new ArrayList<>();
+  private Setup setup;
+  private Beginning present;
+  private long now;
+  private long runNanos;
+  private boolean takesTurns;
+  private boolean isStopped;
+  private boolean isFinished;
+
+  /** Prepares a search. It begins with the first event. */
+  public TableMachine(TablePlan plan, Setup setup, RealStack.Copies copies, long now) {
+    this.plan = plan;
+    this.setup = setup;
+    this.copies = copies;
+    this.now = now;
+    startNanos = now;
+    planner = new TablePlanner(plan.recoveryLimit(), this::give);
+    calls = new CallQueue(plan.calls(setup.stack()), plan.recoveryLimit(), this::give);
+    remedies = new Remedies(copies, this::give);
+    results = new TableResults(plan, planner, calls, copies, commands::add);
+    results.plan(setup.stack());
+    present = new Beginning(Optional.empty(), WalkStep.WatchSuite.USUAL);
+  }
+
+  public TableResults results() {
+    return results;
+  }
+
+  public Setup setup() {
+    return setup;
+  }
+
+  private Dispatcher dispatcher() {
+    return present.dispatcher;
+  }
+
+  private void give(Command command) {
+    if (command instanceof Command.Note note) {
+      results.note(note.words());
+    } else {
+      commands.add(command);
+    }
+    if (command instanceof Command.Settle settle) {
+      calls.settled();
+      results.settled(settle.question());
+    }
+  }
+
+  /** Hears an event that happens at this time, and returns what is to be done. */
+  public List<Command> on(Event event, long nanos) {
+    if (plan.timeLimit().isEmpty() && dispatcher().takesFirstLooks()) {
+      calls.spend(nanos - now);
+    }
+    now = nanos;
+    if (hear(event) && !isFinished) {
+      advance();
+    }
+    present.turns.grant(now);
+    present.turns.takeWakeUp().map(Command.WakeAt::new).ifPresent(this::give);
+    List<Command> given = List.copyOf(commands);
+    commands.clear();
+    return given;
+  }
+
+  /** Returns whether the event may give a copy something to do. */
+  private boolean hear(Event event) {
+    if (event instanceof Event.Told told) {
+      return hear(told.copy(), told.news());
+    } else if (event instanceof Event.WantsTurn wants) {
+      requestTurn(wants.copy(), wants.urgency());
+      return false;
+    } else if (event instanceof Event.WantsJob wants) {
+      wants.copy().awaitsJob = true;
+    } else if (event instanceof Event.Finished finished) {
+      finished(finished.copy(), finished.report());
+    } else if (event instanceof Event.FailedToStart failed) {
+      failedToStart(failed.copy(), failed.why());
+    } else if (event instanceof Event.Removed removed) {
+      present.turns.remove(removed.copy(), now);
+      dispatcher().removed(removed.copy());
+    } else if (event instanceof Event.Measured measured) {
+      use(measured);
+    } else if (event instanceof Event.Stop) {
+      isStopped = true;
+      dispatcher().stop();
+    }
+    return !(event instanceof Event.TurnDue);
+  }
+
+  private boolean hear(Copy copy, CopyEvent news) {
+    if (news instanceof CopyEvent.Observed observed) {
+      copy.activity = observed.activity();
+      return observed(copy, observed.run());
+    } else if (news instanceof CopyEvent.Started started) {
+      started(copy, started.baseline());
+      return true;
+    } else if (news instanceof CopyEvent.Suspected suspected) {
+      copy.trial().ifPresent(trial -> planner.suspect(trial, suspected.evidence()));
+      give(new Command.Save());
+      return true;
+    } else if (news instanceof CopyEvent.FoundStuck stuck) {
+      copy.trial().ifPresent(trial -> planner.foundStuck(trial, stuck.service()));
+      return true;
+    } else if (news instanceof CopyEvent.EndsTurn) {
+      present.turns.release(copy, now);
+    } else if (news instanceof CopyEvent.Working working) {
+      copy.activity = working.activity();
+    } else if (news instanceof CopyEvent.Sends sends) {
+      results.sends(sends.traffic());
+    } else if (news instanceof CopyEvent.Learned learned
+        && copy.job().filter(Job.LearnCalls.class::isInstance).isPresent()) {
+      calls.learned(learned.calls());
+    } else if (news instanceof CopyEvent.Says says
+        && !copy.isFurther
+        && dispatcher().copies().size() == 1) {
+      give(new Command.Say(says.words()));
+    }
+    return false;
+  }
+
+  /** Hands out jobs, launches and ends copies, and begins again or finishes once none is left. */
+  private void advance() {
+    if (dispatcher().hasBegunFault()
+        && plan.timeLimit().filter(limit -> now - startNanos >= limit.toNanos()).isPresent()) {
+      planner.takeNoMore();
+      calls.takeNoMore();
+    }
+    for (Copy copy : dispatcher().copies()) {
+      Optional<Job> job =
+          copy.awaitsJob && (copy.isFresh() || !present.isMeasuring)
+              ? dispatcher().next(copy)
+              : Optional.empty();
+      if (job.isPresent()) {
+        copy.awaitsJob = false;
+        copy.sinceNanos = now;
+        give(new Command.Run(copy, job.get()));
+      }
+    }
+    for (Optional<Copy> next = addCopy(); next.isPresent(); next = addCopy()) {
+      if (present.baseline.isEmpty() && !next.get().isFurther) {
+        present.turns.reserveFor(next.get());
+      }
+      give(new Command.Launch(next.get(), setup, results.faults(), next.get().trial()));
+    }
+    dispatcher().copies().forEach(this::keepInformed);
+    if (dispatcher().isOver()) {
+      beginAgainOrFinish();
+    }
+  }
+
+  /** A start slows the other copies down, and must leave its own the time for a cell. */
+  private Optional<Copy> addCopy() {
+    return dispatcher()
+        .addCopy(
+            () ->
+                present.baseline.stream()
+                    .allMatch(
+                        first ->
+                            estimate(first)
+                                    .ofCells(dispatcher().workers())
+                                    .minus(first.watchLength())
+                                    .toNanos()
+                                > 2 * present.lastLaunchNanos),
+            now);
+  }
+
+  private void keepInformed(Copy copy) {
+    Command.Hints hints =
+        new Command.Hints(copy, present.baseline, copy.trial().flatMap(planner::knownStuck));
+    if (!hints.equals(copy.hints)) {
+      copy.hints = hints;
+      give(hints);
+    }
+    if (copy.state() == Copy.State.ENDING && !copy.isToldToEnd) {
+      copy.isToldToEnd = true;
+      give(new Command.End(copy));
+    }
+  }
+
+  private void beginAgainOrFinish() {
+    Optional<Unfit> unfit = present.unfit;
+    Optional<Remedies.Remedy> remedy =
+        unfit
+            .filter(any -> !isStopped)
+            .flatMap(
+                why ->
+                    remedies.find(
+                        setup,
+                        why.result(),
+                        results.milderTraffic(),
+                        why.wasAmongCopies(),
+                        dispatcher().hasBegunFault()));
+    if (remedy.isEmpty()) {
+      unfit.ifPresent(why -> results.endUnfit(why.result(), why.hasStarted()));
+      isFinished = true;
+      give(new Command.Finish());
+      return;
+    }
+    setup = remedy.get().setup();
+    // Tests that pass while their stack is down may have reached another copy all along.
+    planner.beginAgain(/* keepsPasses= */ unfit.get().result().outcome() != Outcome.CANNOT_FAIL);
+    results.plan(setup.stack());
+    Optional<String> proof = remedy.get().proof();
+    present =
+        new Beginning(
+            proof,
+            new WalkStep.WatchSuite(proof.isPresent() ? Controls.steadyRuns(runNanos) : 0, 0, 0));
+    give(new Command.Save());
+    advance();
+  }
+
+  private void started(Copy copy, Baseline own) {
+    if (!copy.isOfFirstStart()) {
+      present.lastLaunchNanos = now - copy.launchNanos;
+    }
+    if (present.baseline.isEmpty() && !copy.isFurther) {
+      present.baseline = Optional.of(own);
+      present.firstStartNanos = now - copy.sinceNanos;
+      planner.controls().started(own);
+      results.started(own, setup);
+      if (present.proof.isEmpty()) {
+        measure();
+      }
+    }
+  }
+
+  private void measure() {
+    present.isMeasuring = true;
+    give(new Command.Measure(setup, /* isOfStart= */ false));
+  }
+
+  private void use(Event.Measured measured) {
+    Room room = measured.room();
+    if (dispatcher().isStopped() || measured.isOfStart() != present.baseline.isEmpty()) {
+      return;
+    }
+    if (!measured.isOfStart() || !present.isStartOverdue) {
+      dispatcher().setCapacity(room.copies(), room.starts());
+    }
+    if (!measured.isOfStart()) {
+      present.isMeasuring = false;
+      present.turns.open();
+      room.limit().ifPresent(results::note);
+      give(new Command.Say(estimate(present.baseline.get()).words()));
+    }
+  }
+
+  private boolean observed(Copy copy, Observation run) {
+    runNanos = run.isGood() ? run.endedNanos() - run.beganNanos() : runNanos;
+    if (copy.state() == Copy.State.STARTING) {
+      return observedAtStart(copy, run);
+    }
+    copy.hasRunTests = true;
+    planner.controls().observed(run, dispatcher().isControl(copy));
+    boolean needsControl =
+        !run.isGood() && copy.trial().filter(trial -> trial.question().isSuspected()).isPresent();
+    if (needsControl) {
+      planner.controls().wantRun();
+    }
+    return needsControl;
+  }
+
+  /**
+   * Further copies start while the first is slow to. They run nothing on the host before it has
+   * started, and leave it the machine for the second half of its time.
+   */
+  private boolean observedAtStart(Copy copy, Observation run) {
+    copy.sinceNanos =
+        copy.hasRunTests
+            ? copy.sinceNanos + run.waitedNanos()
+            : now - run.endedNanos() + run.beganNanos();
+    copy.hasRunTests = true;
+    long failingNanos = run.isGood() ? 0 : now - copy.sinceNanos;
+    long half = plan.startLimit().toNanos() / 2;
+    if (present.baseline.isPresent()) {
+      // Tests that fit only the first copy would otherwise be tried until the set-up limit.
+      if (copy.isFurther
+          && failingNanos > Baseline.SLACK.toNanos() + SLOWER_START * present.firstStartNanos) {
+        doWithout(
+            copy,
+            "its tests keep failing, perhaps because they keep state on this machine that belongs to the first copy: "
+                + run.problem()
+                + ".");
+      }
+    } else if (!copy.isFurther && half >= LEAST_HALF_NANOS && present.proof.isEmpty()) {
+      if (failingNanos > half) {
+        present.isStartOverdue = true;
+        dispatcher().setCapacity(1, 1);
+      } else if (failingNanos > SLOW_START_NANOS && !present.isStartSlow) {
+        present.isStartSlow = true;
+        give(new Command.Measure(setup, /* isOfStart= */ true));
+      }
+    }
+    return !run.isGood();
+  }
+
+  private void failedToStart(Copy copy, RecoveryResult why) {
+    if (copy.state() != Copy.State.STARTING) {
+      return;
+    }
+    if (!copy.isFurther) {
+      endUnfit(new Unfit(why, /* hasStarted= */ false, dispatcher().copies().size() > 1));
+    } else if (why.otherCause() == OtherCause.FLAKY_TESTS && !present.hasFlaked) {
+      present.hasFlaked = true;
+      planner.controls().wantSteadyRuns();
+      copy.end();
+    } else {
+      doWithout(copy, why.words());
+    }
+  }
+
+  private void doWithout(Copy copy, String why) {
+    dispatcher().doWithout(copy);
+    // Those that are still starting are likely to fail alike.
+    if (dispatcher().copies().stream()
+        .noneMatch(each -> each.isFurther && each.state() == Copy.State.STARTING)) {
+      int left = dispatcher().capacity();
+      results.note(
+          "Ordeal uses %s of the stack, since another copy did not start: %s"
+              .formatted(left == 1 ? "one copy" : left + " copies", why));
+    }
+  }
+
+  private void endUnfit(Unfit why) {
+    present.unfit = present.unfit.or(() -> Optional.of(why));
+    dispatcher().stop();
+  }
+
+  private void finished(Copy copy, Report report) {
+    if (copy.job().isEmpty()) {
+      return; // It was ended early.
+    }
+    if (report.outcome().isUnfit() && !copy.isOfFirstStart()) {
+      endUnfit(new Unfit(report.result(), /* hasStarted= */ true, dispatcher().hadSeveral()));
+      return;
+    }
+    if (present.proof.isPresent()) {
+      results.note(present.proof.get());
+      present.proof = Optional.empty();
+      measure();
+    }
+    dispatcher().learn(copy, report);
+    if (report.job() instanceof Job.Trial || report.job().isOfCalls()) {
+      give(new Command.Save());
+    }
+  }
+
+  private void requestTurn(Copy copy, Urgency asked) {
+    takesTurns = true;
+    Urgency urgency = asked;
+    if (dispatcher().copies().size() == 1) {
+      urgency = Urgency.USUAL;
+    } else if (copy.job().filter(Job.OneRun.class::isInstance).isPresent()) {
+      urgency = planner.controls().delaysResult() ? Urgency.USUAL : Urgency.LOW;
+    } else if (copy.hasHadCalls() && plan.timeLimit().isPresent() && !dispatcher().hasAllCells()) {
+      urgency = Urgency.LOW;
+    } else if (copy.hasHadCalls() && asked == Urgency.USUAL) {
+      urgency = Urgency.HIGH; // A suspected call is not to wait behind the cells that pass.
+    }
+    present.turns.request(copy, urgency, () -> give(new Command.GrantTurn(copy)), now);
+  }
+
+  private TimeLeft estimate(Baseline first) {
+    return new TimeLeft(planner, calls, dispatcher(), first, takesTurns, now);
+  }
+
+  /** Estimates how long the search still takes, once its tests have passed. */
+  public Optional<Duration> timeLeft() {
+    return present.baseline.map(first -> estimate(first).ofAll());
+  }
+
+  /** Says what the copies are doing. */
+  public String status() {
+    List<Copy> all = dispatcher().copies();
+    List<String> names =
+        all.stream()
+            .flatMap(each -> each.job().stream())
+            .filter(job -> job.isOfCalls() || job instanceof Job.Trial)
+            .map(
+                job ->
+                    job.isOfCalls() ? "broken calls" : ((Job.Trial) job).question().fault().name())
+            .distinct()
+            .toList();
+    if (all.size() == 1 || (present.baseline.isEmpty() && !all.isEmpty())) {
+      return names.stream().map(name -> name + ": ").collect(Collectors.joining())
+          + all.get(0).activity;
+    }
+    return names.isEmpty()
+        ? "starting and checking copies of the stack"
+        : "trying " + String.join("; ", names);
+  }
+}

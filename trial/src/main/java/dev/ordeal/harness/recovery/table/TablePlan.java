@@ -1,0 +1,30 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
+import dev.ordeal.harness.walk.WalkStep.BreakCall;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** What a search of real copies is to try, and its limits. */
+public interface TablePlan {
+  /** Returns the table of a stack, which changes if a service turns out to be a job. */
+  RecoveryTrials table(RealStack stack);
+
+  /** Returns the cells to try, the most telling first. */
+  List<Cell> order(RecoveryTrials table, RealStack stack);
+
+  /** Returns what picks the ways to break a call; empty if no call is broken. */
+  Optional<UnaryOperator<List<BreakCall>>> calls(RealStack stack);
+
+  Duration recoveryLimit();
+
+  /** Returns the time in which the tests must pass on a fresh copy. */
+  Duration startLimit();
+
+  /** Returns the time after which no further question begins, if the user has set one. */
+  Optional<Duration> timeLimit();
+}

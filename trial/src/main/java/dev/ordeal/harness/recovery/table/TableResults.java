@@ -1,0 +1,213 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.harness.environment.egress.Destination;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.EgressNotes;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
+import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
+import dev.ordeal.harness.recovery.TrafficNote;
+import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.report.search.CallRow;
+import dev.ordeal.report.search.RecoveryCell;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** What a {@link TableMachine} has found so far: its table, its calls, and its notes. */
+public final class TableResults {
+  private final TablePlan plan;
+  private final TablePlanner planner;
+  private final CallQueue calls;
+  private final RealStack.Copies copies;
+  private final Consumer<Command> output;
+  private final Set<String> notes = new LinkedHashSet<>();
+
+  /** What the copies have said of their traffic since the table began, and the notes on that. */
+  private final List<TrafficNote> traffic = new ArrayList<>();
+
+  private final Set<String> trafficNotes = new HashSet<>();
+  private RecoveryTrials trials = new RecoveryTrials(List.of(), List.of(), List.of());
+  private RecoveryTally tally = new RecoveryTally(trials, /* isReal= */ true);
+
+  TableResults(
+      TablePlan plan,
+      TablePlanner planner,
+      CallQueue calls,
+      RealStack.Copies copies,
+      Consumer<Command> output) {
+    this.plan = plan;
+    this.planner = planner;
+    this.calls = calls;
+    this.copies = copies;
+    this.output = output;
+  }
+
+  /** Begins the table of a stack, with the answers that the planner has kept. */
+  void plan(RealStack stack) {
+    traffic.clear();
+    notes.removeAll(trafficNotes);
+    RecoveryTrials table = plan.table(stack);
+    plan(table, plan.order(table, stack));
+  }
+
+  private void plan(RecoveryTrials table, List<Cell> order) {
+    trials = table;
+    planner.plan(table, order);
+    tally = new RecoveryTally(table, /* isReal= */ true);
+    settled().forEach(this::count);
+  }
+
+  /** Returns the steps of all faults that a copy may get while it runs. */
+  List<WalkStep> faults() {
+    return trials.ofRunningStack().isEmpty()
+        ? List.of(new WalkStep.AwaitSuite())
+        : trials.inTurn(trials.ofRunningStack());
+  }
+
+  void note(String words) {
+    notes.add(words);
+    output.accept(new Command.Say("note: " + words));
+  }
+
+  private void noteOfTraffic(String words) {
+    trafficNotes.add(words);
+    note(words);
+  }
+
+  /** Each copy measures its own traffic, and the first speaks for all unless another has none. */
+  void sends(TrafficNote begun) {
+    if (traffic.stream().noneMatch(each -> each.hasRequests() == begun.hasRequests())) {
+      noteOfTraffic(begun.words());
+    }
+    traffic.add(begun);
+  }
+
+  Optional<TrafficMode> milderTraffic() {
+    return traffic.stream().flatMap(each -> each.fallback().stream()).findFirst();
+  }
+
+  /** Says what can leave the stack, once its tests have passed on the first copy. */
+  void started(Baseline baseline, Setup setup) {
+    copies.egress().unaskedCall().ifPresent(this::leaveOutFirstStarts);
+    long cells = planner.all().filter(each -> !each.hasBegun()).count();
+    // The first copy is watched without a fault, and the last shows that the tests can fail.
+    String runs =
+        "about "
+            + Phrases.count((cells + 2) * baseline.runsOfCell(), "time")
+            + plan.calls(setup.stack())
+                .map(any -> ", plus up to 40 for each call between services")
+                .orElse("")
+            + setup
+                .stack()
+                .suite()
+                .flatMap(TestSuite::items)
+                .map(any -> ", beside many runs of your write command")
+                .orElse("");
+    noteOfTraffic(new EgressNotes(copies.egress()).beforeFaults(setup.traffic(), runs));
+    copies.leftBehind().forEach(each -> output.accept(new Command.Say("note: " + each)));
+  }
+
+  private void leaveOutFirstStarts(Destination call) {
+    String why = "the stack may call the outside as it starts, from " + call.words();
+    RecoveryTrials rest =
+        trials.without(cell -> Optional.of(why).filter(any -> cell.isFirstStart()));
+    rest.leftOut().stream().skip(trials.leftOut().size()).forEach(this::note);
+    List<Cell> order =
+        planner
+            .all()
+            .flatMap(each -> each.fault().cell().stream())
+            .filter(rest.cells()::contains)
+            .toList();
+    plan(rest, order);
+  }
+
+  void settled(Question question) {
+    RecoveryResult result = question.answer().orElseThrow().result();
+    if (result.outcome().isUnfit()) {
+      notes.add(question.fault().name() + " has no verdict. " + result.words());
+    }
+    count(question).map(Command.Fill::new).ifPresent(output);
+  }
+
+  private Optional<RecoveryCell> count(Question question) {
+    Question.Answer answer = question.answer().orElseThrow();
+    return question
+        .fault()
+        .cell()
+        .flatMap(
+            cell ->
+                tally.add(
+                    trials.cells().indexOf(cell), answer.result(), answer.trial().tookEffect()));
+  }
+
+  /** Hears why the tests can judge no fault. That ends the search. */
+  void endUnfit(RecoveryResult why, boolean hasStarted) {
+    RecoveryResult result =
+        why.outcome() == Outcome.UNUSABLE_TESTS && why.otherCause() == OtherCause.NONE
+            ? copies.hindrances().stream()
+                .reduce(why, RecoveryResult::withSentence, (one, two) -> two)
+            : why;
+    Optional<Cell> present =
+        Stream.of(planner.open(), planner.waiting(), planner.all())
+            .flatMap(some -> some)
+            .flatMap(each -> each.fault().cell().stream())
+            .findFirst()
+            .filter(any -> hasStarted && why.otherCause() != OtherCause.FLAKY_TESTS);
+    present.ifPresentOrElse(
+        cell -> tally.add(trials.cells().indexOf(cell), result, false),
+        () -> tally.addFailedStart(result.words()));
+  }
+
+  /** Returns the questions that have their answers. */
+  public Stream<Question> settled() {
+    return planner.all().filter(each -> each.answer().isPresent());
+  }
+
+  public RecoveryTally tally() {
+    return tally;
+  }
+
+  /** Returns the table, with the cells that have failed so far and are not decided. */
+  public List<RecoveryCell> cells() {
+    List<RecoveryCell> suspected = new ArrayList<>();
+    for (Question each : planner.all().filter(Question::isSuspected).toList()) {
+      each.fault()
+          .cell()
+          .map(
+              cell ->
+                  new RecoveryCell(
+                      cell.service().name(),
+                      cell.fault().words(),
+                      RecoveryCell.State.SUSPECTED,
+                      0,
+                      "Not confirmed so far: " + each.evidence().orElseThrow()))
+          .ifPresent(suspected::add);
+    }
+    return RecoveryCell.merged(tally.table().cells(), suspected);
+  }
+
+  public List<CallRow> calls() {
+    return calls.rows();
+  }
+
+  /** Says why no call could be broken, although that was planned. */
+  public Optional<String> whyNoCalls() {
+    return calls.obstacle();
+  }
+
+  public List<String> notes() {
+    return Stream.concat(notes.stream(), planner.otherFailures().stream()).toList();
+  }
+}
