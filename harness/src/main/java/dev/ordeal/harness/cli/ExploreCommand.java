@@ -331,7 +331,9 @@ final class ExploreCommand implements Callable<Integer> {
   private int one(PrintWriter out, ExploreOutput output, TrialSimulator simulator)
       throws TrialException, EnvironmentException, IOException, InterruptedException {
     SearchPlan plan = plan(out);
-    if (!plan.isReal()) {
+    if (plan.isReal()) {
+      output.ofCopies();
+    } else {
       output.limit(plan, coverage.isGiven());
     }
     ClusterSearch.Result result = ClusterSearch.run(plan, simulator, output, () -> false);

@@ -1,14 +1,22 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.cli.RecoveryText.Kind;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.Heartbeat;
+import dev.ordeal.harness.recovery.table.TableProgress;
+import dev.ordeal.report.search.FailureEntry;
+import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;
+import dev.ordeal.report.search.SearchRecord;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.stream.Stream;
@@ -21,6 +29,14 @@ final class ExploreLine implements AutoCloseable {
   /** Lines that have scrolled out of the window cannot be erased. */
   private static final int MOST_ROWS = 16;
 
+  private static final int MOST_FINDINGS = 5;
+
+  /** The cells of real copies are printed as they fill, so a log needs fewer signs of life. */
+  private static final Duration QUIET_OF_COPIES = Duration.ofMinutes(2);
+
+  /** With the time before it, a sign of life stays within 120 columns. */
+  private static final Terminal SIGN_OF_LIFE = new Terminal(false, 104, false);
+
   private static final long TICK_MILLIS = 1_000;
   private static final long SECOND = 1_000_000_000L;
 
@@ -28,7 +44,9 @@ final class ExploreLine implements AutoCloseable {
   private final boolean json;
   private final Heartbeat heartbeat;
   private final Timer ticker = new Timer("ordeal-progress", /* isDaemon= */ true);
-  private List<String> table = List.of();
+  private RecoveryTable table = new RecoveryTable(List.of());
+  private List<String> findings = List.of();
+  private Optional<TableProgress> copies = Optional.empty();
   private String work = "preparing the system";
   private String ofPlan = "";
   private Optional<String> phase = Optional.empty();
@@ -60,6 +78,37 @@ final class ExploreLine implements AutoCloseable {
   }
 
   synchronized void draw() {
+    copies.ifPresentOrElse(this::drawCopies, this::drawTrials);
+  }
+
+  private void drawCopies(TableProgress progress) {
+    long done =
+        table.cells().stream()
+            .filter(cell -> cell.state() != State.NOT_TRIED && cell.state() != State.SUSPECTED)
+            .count();
+    String status =
+        (table.cells().isEmpty() ? "" : "%d of %d cells, ".formatted(done, table.cells().size()))
+            + progress.left().map(range -> range.words() + ": ").orElse("")
+            + progress.activity();
+    heartbeat.setStatus(SIGN_OF_LIFE.fit(status));
+    if (isLive() && !isClosed) {
+      List<String> below = new ArrayList<>(findings);
+      progress
+          .pending()
+          .forEach(each -> below.add(Kind.SUSPECTED.heading(each.title(), line.terminal())));
+      List<String> lines = new ArrayList<>();
+      // The columns that have not begun are left out where they would push others out of view.
+      List<String> all = RecoveryText.filling(table, progress.running(), line.terminal());
+      (all.size() <= MOST_ROWS ? all : RecoveryText.table(table, line.terminal()))
+          .stream().limit(MOST_ROWS).forEach(lines::add);
+      below.stream().limit(MOST_FINDINGS).forEach(lines::add);
+      long seconds = (System.nanoTime() - sinceNanos) / SECOND;
+      lines.add("%d:%02d  %s".formatted(seconds / 60, seconds % 60, status));
+      line.show(lines);
+    }
+  }
+
+  private void drawTrials() {
     long now = System.nanoTime();
     long left = (endNanos.orElse(now) - now) / SECOND;
     String status = work + phase.map("; "::concat).orElse("");
@@ -71,7 +120,7 @@ final class ExploreLine implements AutoCloseable {
     if (isLive() && !isClosed) {
       line.show(
           Stream.concat(
-                  table.stream().limit(MOST_ROWS),
+                  RecoveryText.table(table, line.terminal()).stream().limit(MOST_ROWS),
                   Stream.of(
                       "%s%s, %s s"
                           .formatted(
@@ -103,7 +152,32 @@ final class ExploreLine implements AutoCloseable {
   }
 
   synchronized void table(RecoveryTable recovery) {
-    table = RecoveryText.table(recovery, line.terminal());
+    table = recovery;
+  }
+
+  /** Hears the table and the findings so far. */
+  synchronized void results(SearchRecord search) {
+    table(new RecoveryTable(search.recovery()));
+    findings =
+        Stream.concat(
+                headings(
+                    Kind.FAILED,
+                    search.failures().stream().filter(each -> each.state().failsBuild())),
+                headings(Kind.WARNING, search.warnings().stream()))
+            .toList();
+  }
+
+  private Stream<String> headings(Kind kind, Stream<FailureEntry> entries) {
+    Set<String> groups = new HashSet<>();
+    return entries
+        .flatMap(each -> each.diagnoses().stream())
+        .filter(each -> groups.add(each.group()))
+        .map(each -> kind.heading(each.title(), line.terminal()));
+  }
+
+  synchronized void copiesAt(TableProgress progress) {
+    heartbeat.setQuiet(QUIET_OF_COPIES);
+    copies = Optional.of(progress);
   }
 
   synchronized void show(ExplorationProgress progress) {

@@ -16,6 +16,7 @@ import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.nightly.JunitXml;
+import dev.ordeal.harness.recovery.table.TableProgress;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Shrinker;
@@ -23,9 +24,9 @@ import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.RecoveryCell;
-import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -65,6 +67,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   private final boolean silent;
   private final ExploreLine line;
   private final Set<String> said = new HashSet<>();
+  private final Set<String> usualNotes = ConcurrentHashMap.newKeySet();
   private final long createdNanos = System.nanoTime();
   private final Set<String> suspects = new HashSet<>();
   private final Set<String> commands = new HashSet<>();
@@ -75,6 +78,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   /** A recovery table says in its cells why a trial had no verdict. */
   private volatile boolean hasTable;
 
+  private volatile Layout layout = Layout.plain();
   private volatile Optional<SearchPage> saved = Optional.empty();
   private final ShutdownHook interruption = new ShutdownHook(this::interrupted);
 
@@ -96,20 +100,27 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     line.close();
     saved.ifPresent(
         page ->
-            say(
+            print(
                 FailureTable.of(
-                    page, unsaid(page.search().notes()), List.of("", "result: interrupted"))));
+                    page,
+                    unsaid(page.search().notes()),
+                    List.of("", "result: interrupted"),
+                    layout)));
   }
 
   /** Prints the last lines. */
   void end(SearchSummary summary) {
     close();
-    say(summary.text(this::unsaid));
+    print(summary.text(this::unsaid, usualNotes, layout));
   }
 
   private synchronized List<String> unsaid(List<String> notes) {
     return notes.stream()
-        .filter(note -> !said.contains(note) && !said.contains("note: " + note))
+        .filter(
+            note ->
+                !said.contains(note)
+                    && !said.contains("note: " + note)
+                    && !usualNotes.contains(note))
         .toList();
   }
 
@@ -133,6 +144,42 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     suspects.add(suspect.expectation());
     commands.add(suspect.command());
     SearchProgress.super.suspected(suspect);
+  }
+
+  /** Hears that the search runs real copies of a stack. */
+  void ofCopies() {
+    layout = Layout.ofCopies(Terminal.out());
+  }
+
+  @Override
+  public void copiesAt(TableProgress progress) {
+    line.copiesAt(progress);
+  }
+
+  @Override
+  public void understood(Diagnosis failure, boolean isConfirmed) {
+    printBlock(
+        isConfirmed
+            ? RecoveryText.failure(failure, List.of(), layout.terminal())
+            : RecoveryText.suspicion(failure, layout.terminal()));
+  }
+
+  @Override
+  public void warned(Diagnosis warning) {
+    if (layout.isOfCopies()) {
+      printBlock(RecoveryText.warning(warning, List.of(), layout.terminal()));
+    } else {
+      SearchProgress.super.warned(warning);
+    }
+  }
+
+  private void printBlock(List<String> lines) {
+    print(String.join("\n", lines).stripLeading());
+  }
+
+  @Override
+  public void usualNote(String note) {
+    usualNotes.add(note);
   }
 
   /** Says how long the search will take. */
@@ -171,9 +218,13 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   @Override
   public synchronized void say(String words) {
+    said.add(words);
+    print(layout.sentences(words));
+  }
+
+  private synchronized void print(String lines) {
     if (!silent) {
-      said.add(words);
-      line.say(words);
+      line.say(lines);
     }
   }
 
@@ -192,7 +243,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    line.table(new RecoveryTable(page.search().recovery()));
+    line.results(page.search());
   }
 
   @Override

@@ -18,25 +18,25 @@ final class FailureTable {
   private FailureTable() {}
 
   static String of(SearchPage page) {
-    return of(page, page.search().notes(), List.of());
+    return of(page, page.search().notes(), List.of(), Layout.plain());
   }
 
   /** The same with only these notes, and a summary above the paths. */
-  static String of(SearchPage page, List<String> notes, List<String> summary) {
+  static String of(SearchPage page, List<String> notes, List<String> summary, Layout layout) {
     SearchRecord search = page.search();
     List<String> lines = new ArrayList<>();
     if (!search.recovery().isEmpty()) {
       RecoveryTable recovery = new RecoveryTable(search.recovery());
-      lines.addAll(RecoveryText.table(recovery, Terminal.out()));
-      lines.addAll(recovery.remarks());
+      lines.addAll(RecoveryText.table(recovery, layout.terminal()));
+      recovery.remarks().forEach(each -> lines.add(layout.sentences(each)));
     }
     if (!search.calls().isEmpty()) {
       CallTable calls = new CallTable(search.calls());
-      lines.add("\ncalls  " + calls.summary());
-      lines.addAll(calls.remarks(search.recovery()));
+      lines.add(layout.sentences("\ncalls  " + calls.summary()));
+      calls.remarks(search.recovery()).forEach(each -> lines.add(layout.sentences(each)));
     }
     if (!search.failedStart().isEmpty()) {
-      lines.add(search.failedStart());
+      lines.add(layout.sentences(search.failedStart()));
     }
     List<FailureEntry> plain =
         search.failures().stream()
@@ -68,14 +68,14 @@ final class FailureTable {
                         ? "suspected, and not confirmed: %s\nagain:  %s"
                             .formatted(each.words(), each.command())
                         : each.file() + ": " + each.words()));
-    notes.forEach(each -> lines.add("note: " + each));
-    lines.addAll(diagnoses(page));
+    notes.forEach(each -> lines.add(layout.note(each)));
+    lines.addAll(diagnoses(page, layout));
     for (FailureEntry each : search.warnings()) {
       lines.addAll(
           RecoveryText.warning(
               each.diagnoses().get(0),
               List.of(new Diagnosis.Line("again", each.command())),
-              Terminal.out()));
+              layout.terminal()));
     }
     lines.addAll(summary);
     if (search.count(State.NEW) > 0 && (!plain.isEmpty() || !search.known().isEmpty())) {
@@ -90,7 +90,7 @@ final class FailureTable {
   }
 
   /** Describes each new failure of a stack once, however many cells show it. */
-  private static List<String> diagnoses(SearchPage page) {
+  private static List<String> diagnoses(SearchPage page, Layout layout) {
     Set<String> told = new HashSet<>();
     List<String> lines = new ArrayList<>();
     for (FailureEntry each : page.search().failures()) {
@@ -99,12 +99,25 @@ final class FailureTable {
           Path run = page.directory().path().resolve(each.run()).normalize();
           lines.addAll(
               RecoveryText.failure(
-                  diagnosis,
+                  layout.isOfCopies() ? withCells(diagnosis, page.search()) : diagnosis,
                   List.of(new Diagnosis.Line("report", run.resolve("report.html").toString())),
-                  Terminal.out()));
+                  layout.terminal()));
         }
       }
     }
     return lines;
+  }
+
+  private static Diagnosis withCells(Diagnosis cause, SearchRecord search) {
+    List<String> cells =
+        search.recovery().stream()
+            .filter(
+                cell ->
+                    cell.diagnoses().stream().anyMatch(own -> own.group().equals(cause.group())))
+            .map(cell -> cell.service() + ", " + cell.fault())
+            .toList();
+    return cells.size() < 2
+        ? cause
+        : cause.with(new Diagnosis.Line("cells", String.join("; ", cells)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.recovery.table.TableProgress;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
@@ -7,6 +8,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,8 +23,33 @@ final class RecoveryText {
 
   /** Returns the columns that were tried. Those that do not fit begin another table below. */
   static List<String> table(RecoveryTable table, Terminal terminal) {
+    return grid(table, table.faults(), RecoveryCell::text, terminal);
+  }
+
+  /** Returns all columns of a table that is being filled, so that its cells keep their places. */
+  static List<String> filling(
+      RecoveryTable table, Set<TableProgress.Running> running, Terminal terminal) {
+    return grid(
+        table,
+        table.cells().stream().map(RecoveryCell::fault).distinct().toList(),
+        cell -> {
+          if (cell.state() != RecoveryCell.State.NOT_TRIED) {
+            return cell.text();
+          }
+          return running.contains(new TableProgress.Running(cell.service(), cell.fault()))
+              ? "running"
+              : ".";
+        },
+        terminal);
+  }
+
+  private static List<String> grid(
+      RecoveryTable table,
+      List<String> faults,
+      Function<RecoveryCell, String> words,
+      Terminal terminal) {
     int most = terminal.columns() > 0 ? Math.min(WIDTH, terminal.columns()) : WIDTH;
-    List<List<String>> rows = table.rows();
+    List<List<String>> rows = table.rows(faults, words);
     List<Integer> widths =
         IntStream.range(0, rows.get(0).size())
             .mapToObj(
@@ -48,7 +76,7 @@ final class RecoveryText {
           String text = texts.get(column);
           Optional<RecoveryCell> cell =
               row == 0 ? Optional.empty() : table.cell(texts.get(0), rows.get(0).get(column));
-          line.append(cell.map(each -> coloured(each, terminal)).orElse(text))
+          line.append(cell.map(each -> coloured(each, text, terminal)).orElse(text))
               .append(" ".repeat(widths.get(column) - text.length()));
         }
         lines.add(line.toString().stripTrailing());
@@ -62,12 +90,11 @@ final class RecoveryText {
     return text + " ".repeat(width - text.length());
   }
 
-  private static String coloured(RecoveryCell cell, Terminal terminal) {
+  private static String coloured(RecoveryCell cell, String text, Terminal terminal) {
     return switch (cell.state()) {
-      case RECOVERED, VALID -> terminal.green(cell.text());
-      case NOT_TRIED, NO_EFFECT -> cell.text();
-      default ->
-          cell.state().isFailure() ? terminal.red(cell.text()) : terminal.yellow(cell.text());
+      case RECOVERED, VALID -> terminal.green(text);
+      case NOT_TRIED, NO_EFFECT -> text;
+      default -> cell.state().isFailure() ? terminal.red(text) : terminal.yellow(text);
     };
   }
 
@@ -76,23 +103,48 @@ final class RecoveryText {
    * commands, which are not wrapped.
    */
   static List<String> failure(Diagnosis diagnosis, List<Diagnosis.Line> paths, Terminal terminal) {
-    return finding(terminal.red("FAILED"), diagnosis, paths, terminal);
+    return finding(Kind.FAILED, diagnosis, paths, terminal);
   }
 
   /** Returns a warning in the same form. */
   static List<String> warning(Diagnosis diagnosis, List<Diagnosis.Line> paths, Terminal terminal) {
-    return finding(terminal.yellow("WARNING"), diagnosis, paths, terminal);
+    return finding(Kind.WARNING, diagnosis, paths, terminal);
+  }
+
+  /** Returns a failure that is understood, but not yet confirmed, in the same form. */
+  static List<String> suspicion(Diagnosis diagnosis, Terminal terminal) {
+    return finding(
+        Kind.SUSPECTED,
+        diagnosis.with(
+            new Diagnosis.Line(
+                "so far",
+                "it has failed twice; the long wait still runs, to see whether it heals")),
+        List.of(),
+        terminal);
+  }
+
+  /** What a finding is. */
+  enum Kind {
+    FAILED,
+    SUSPECTED,
+    WARNING;
+
+    String heading(String title, Terminal terminal) {
+      return (this == FAILED ? terminal.red(name()) : terminal.yellow(name())) + "  " + title;
+    }
   }
 
   private static List<String> finding(
-      String kind, Diagnosis diagnosis, List<Diagnosis.Line> paths, Terminal terminal) {
+      Kind kind, Diagnosis diagnosis, List<Diagnosis.Line> paths, Terminal terminal) {
     int indent =
         GAP
             + Stream.concat(diagnosis.lines().stream(), paths.stream())
                 .mapToInt(line -> GAP + line.label().length())
                 .max()
                 .orElse(0);
-    List<String> lines = new ArrayList<>(List.of("", kind + "  " + diagnosis.title()));
+    int titleIndent = kind.name().length() + GAP;
+    String title = wrapped(" ".repeat(titleIndent) + diagnosis.title(), titleIndent, terminal);
+    List<String> lines = new ArrayList<>(List.of("", kind.heading(title.stripLeading(), terminal)));
     diagnosis.lines().stream()
         .collect(
             Collectors.groupingBy(Diagnosis.Line::label, LinkedHashMap::new, Collectors.toList()))
@@ -103,17 +155,17 @@ final class RecoveryText {
                     .forEach(
                         line ->
                             lines.add(
-                                padded("  " + label, indent)
-                                    + wrapped(line.text(), indent, terminal))));
+                                wrapped(
+                                    padded("  " + label, indent) + line.text(),
+                                    indent,
+                                    terminal))));
     paths.forEach(line -> lines.add(padded("  " + line.label(), indent) + line.text()));
     return lines;
   }
 
-  private static String wrapped(String text, int indent, Terminal terminal) {
-    int width = terminal.columns() - indent;
-    return width < indent
-        ? text
-        : text.replaceAll("(.{1," + width + "}|\\S+)(?: |$)", "$1\n" + " ".repeat(indent))
-            .stripTrailing();
+  private static String wrapped(String line, int indent, Terminal terminal) {
+    return terminal.columns() < 2 * indent
+        ? line
+        : Layout.wrapped(line, terminal.columns(), indent);
   }
 }

@@ -16,18 +16,20 @@ import dev.ordeal.report.search.Tried;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The last lines of {@code explore}: its result, what it has tried, and what to do next. */
 record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
   /** Only a failure leaves out the notes that were printed before, since those may limit a pass. */
-  String text(UnaryOperator<List<String>> unsaid) {
+  String text(UnaryOperator<List<String>> unsaid, Set<String> usualNotes, Layout layout) {
     List<String> notes =
         new ArrayList<>(
             search().outcome() == SearchRecord.Outcome.FAILED
                 ? unsaid.apply(search().notes())
                 : search().notes());
+    notes.removeAll(usualNotes);
     // The page lists the untried items.
     ended.plan().map(CoveragePlan.Status::words).ifPresent(notes::remove);
     return withCommands(
@@ -35,7 +37,11 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
             ended.page(),
             notes,
             List.of(
-                "", "result: " + result() + whyNoCalls(), "tried: " + tried(), "next: " + next())),
+                "",
+                layout.sentences("result: " + result() + whyNoCalls()),
+                layout.sentences("tried: " + tried()),
+                next(layout)),
+            layout),
         UnaryOperator.identity());
   }
 
@@ -147,11 +153,20 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
     return String.join("; ", parts);
   }
 
-  private String next() {
+  /** A command stays whole, so that it can be copied. */
+  private String next(Layout layout) {
+    if (search().outcome() != SearchRecord.Outcome.FAILED) {
+      return layout.sentences("next: " + advice());
+    }
+    return layout.sentences("next: " + advice())
+        + (layout.isOfCopies() ? "\n    " : " ")
+        + failures().get(0).command();
+  }
+
+  private String advice() {
     String longer = "give it more time with --time-limit";
     return switch (search().outcome()) {
-      case FAILED ->
-          "open the page to see what happened; after a fix, run " + failures().get(0).command();
+      case FAILED -> "open the page to see what happened; after a fix, run";
       case PASSED -> {
         if (!search().warnings().isEmpty()) {
           yield "open the page for the usual fixes of the warnings; with --strict they fail a search";

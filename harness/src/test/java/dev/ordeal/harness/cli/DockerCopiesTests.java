@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,15 +67,16 @@ class DockerCopiesTests {
   /** Restarts and replaces the web service of the sound stack, with three copies. */
   private Result twoCells(String keysOfWeb, String setup, String tests) throws IOException {
     return Result.of(
-        command(
-            FIXED,
-            keysOfWeb,
-            tests,
-            "--threads=3",
-            "--services=web",
-            "--nemesis=main",
-            "--shard=2/2",
-            "--set=setup=" + setup));
+            command(
+                FIXED,
+                keysOfWeb,
+                tests,
+                "--threads=3",
+                "--services=web",
+                "--nemesis=main",
+                "--shard=2/2",
+                "--set=setup=" + setup))
+        .unwrapped();
   }
 
   private static void assertEnds(Result result, int exitCode, String... words) {
@@ -85,8 +87,8 @@ class DockerCopiesTests {
   @Test
   void cells_that_fail_alike_are_suspected_first_and_diagnosed_once() throws IOException {
     Result result =
-        Result.of(
-            command(BUGGY, "", visit, "--threads=7", "--nemesis=action:restart", "--seeds=4"));
+        Result.of(command(BUGGY, "", visit, "--threads=7", "--nemesis=action:restart", "--seeds=4"))
+            .unwrapped();
 
     assertEnds(
         result, 1, "suspected: counter, ", "counter, restart: NEVER", "counter, replace: NEVER");
@@ -181,13 +183,14 @@ class DockerCopiesTests {
 
     Result result =
         Result.of(
-            command(
-                FIXED,
-                server,
-                tests,
-                "--threads=4",
-                "--services=web",
-                "--nemesis=partition,delay"));
+                command(
+                    FIXED,
+                    server,
+                    tests,
+                    "--threads=4",
+                    "--services=web",
+                    "--nemesis=partition,delay"))
+            .unwrapped();
 
     assertEnds(result, 0, "web, cut: ", "web, slow: ");
     assertThat(Files.readAllLines(folder.resolve("late"))).hasSize(2);
@@ -209,10 +212,10 @@ class DockerCopiesTests {
       assertThat(
               output
                   .lines()
-                  .filter(
-                      line -> line.matches("suspected: counter, .*no answer from the counter.*"))
-                  .findFirst())
-          .isPresent();
+                  .dropWhile(line -> !line.startsWith("suspected: counter, "))
+                  .limit(2)
+                  .collect(Collectors.joining("\n")))
+          .containsIgnoringWhitespaces("no answer from the counter");
       CompletableFuture<Long> rest = CompletableFuture.supplyAsync(() -> output.lines().count());
       while (search.isAlive() && shell("docker network ls -qf name=" + own).lines().count() < 6) {
         Thread.sleep(500);

@@ -40,17 +40,18 @@ class DockerSearchTests {
 
   private Result explore(String files, String... more) {
     return Result.of(
-        Stream.concat(
-                Stream.of(
-                    "explore",
-                    "--on=docker",
-                    "--compose=" + files,
-                    "--store=" + folder,
-                    "--threads=1",
-                    "--set=setup-limit=2s",
-                    "--set=recovery-limit=1s"),
-                Stream.of(more))
-            .toArray(String[]::new));
+            Stream.concat(
+                    Stream.of(
+                        "explore",
+                        "--on=docker",
+                        "--compose=" + files,
+                        "--store=" + folder,
+                        "--threads=1",
+                        "--set=setup-limit=2s",
+                        "--set=recovery-limit=1s"),
+                    Stream.of(more))
+                .toArray(String[]::new))
+        .unwrapped();
   }
 
   private static int freePort() throws IOException {

@@ -73,12 +73,13 @@ final class PlantedChart {
 
   Result run(String... words) {
     return Result.of(
-        Stream.of(
-                Stream.of(words),
-                Stream.of("--context=" + context, "--store=" + folder.resolve("runs")),
-                tests.stream())
-            .flatMap(some -> some)
-            .toArray(String[]::new));
+            Stream.of(
+                    Stream.of(words),
+                    Stream.of("--context=" + context, "--store=" + folder.resolve("runs")),
+                    tests.stream())
+                .flatMap(some -> some)
+                .toArray(String[]::new))
+        .unwrapped();
   }
 
   /** Searches the chart with these values, in one copy at a time. */

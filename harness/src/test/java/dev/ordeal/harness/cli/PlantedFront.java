@@ -46,9 +46,13 @@ final class PlantedFront {
 
   Result run(String... words) {
     return Result.of(
-        Stream.of(Stream.of(words), Stream.of("--store=" + folder.resolve("runs")), tests.stream())
-            .flatMap(some -> some)
-            .toArray(String[]::new));
+            Stream.of(
+                    Stream.of(words),
+                    Stream.of("--store=" + folder.resolve("runs")),
+                    tests.stream())
+                .flatMap(some -> some)
+                .toArray(String[]::new))
+        .unwrapped();
   }
 
   static String command(String variant) {

@@ -11,6 +11,16 @@ import picocli.CommandLine;
 /** What a command printed, and how it ended. */
 record Result(int exitCode, String out, String err) {
 
+  /** Joins the lines that a search of real copies has wrapped. */
+  static String unwrapped(String text) {
+    return text.replaceAll("\n {4,}", " ");
+  }
+
+  /** Returns it with each sentence on one line. */
+  Result unwrapped() {
+    return new Result(exitCode, unwrapped(out), err);
+  }
+
   /** Runs the command that picocli makes of these arguments, in this JVM. */
   static Result of(String... arguments) {
     StringWriter out = new StringWriter();

@@ -6,8 +6,11 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.drive.commands.MadeUpStack;
 import dev.ordeal.harness.drive.commands.MadeUpStack.Trait;
 import dev.ordeal.harness.drive.commands.MadeUpStack.Truth;
+import dev.ordeal.harness.recovery.table.TableProgress;
 import dev.ordeal.harness.search.ClusterSearch;
 import dev.ordeal.harness.search.MadeUpSearch;
+import dev.ordeal.harness.search.MadeUpSearch.Glance;
+import dev.ordeal.harness.search.MadeUpSearch.Start;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
@@ -15,6 +18,8 @@ import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.testing.Rounds;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +62,7 @@ class WholeSearchTests {
             place,
             result.page().search(),
             summary.exitCode(),
-            summary.text(notes -> notes));
+            summary.text(notes -> notes, Set.of(), Layout.ofCopies(Terminal.NONE)));
       } catch (TrialException | IOException | RuntimeException e) {
         throw new AssertionError(stack + " with room for " + room, e);
       }
@@ -67,11 +72,49 @@ class WholeSearchTests {
       return place.lines().stream()
               .map(line -> line.time().toSeconds() + " " + line.text() + "\n")
               .collect(Collectors.joining())
-          + lastScreen;
+          + Result.unwrapped(lastScreen);
     }
 
     Stream<CallRow.Attempt> attempts() {
       return record.calls().stream().flatMap(row -> row.attempts().stream());
+    }
+
+    /** Returns a time before which not all cells of these columns had begun. */
+    Duration lastBegun(List<String> faults) {
+      Set<TableProgress.Running> seen = new HashSet<>();
+      Duration before = Duration.ZERO;
+      Duration last = Duration.ZERO;
+      for (Glance glance : place.glances()) {
+        if (seen.addAll(
+            glance.progress().running().stream()
+                .filter(cell -> faults.contains(cell.fault()))
+                .toList())) {
+          last = before;
+        }
+        before = glance.time();
+      }
+      return last;
+    }
+
+    /** Says for each estimate whether the search has ended within the minutes that it shows. */
+    Stream<Boolean> areEstimatesRight() {
+      return place.glances().stream()
+          .flatMap(
+              glance -> {
+                long minutes = Duration.ofMillis(record.millis()).minus(glance.time()).toMinutes();
+                return glance.progress().left().stream()
+                    .filter(
+                        any ->
+                            place.lines().stream()
+                                .anyMatch(
+                                    line ->
+                                        line.text().startsWith("suspected")
+                                            && line.time().compareTo(glance.time()) <= 0))
+                    .map(
+                        range ->
+                            range.least().toMinutes() <= minutes
+                                && minutes <= range.most().toMinutes());
+              });
     }
 
     /** Returns what must not depend on the number of copies. */
@@ -214,8 +257,7 @@ class WholeSearchTests {
         search ->
             search.exitCode() == 2
                 && search.record().failures().isEmpty()
-                && search
-                        .lastScreen()
+                && Result.unwrapped(search.lastScreen())
                         .lines()
                         .filter(line -> line.contains("The tests never pass again"))
                         .count()
@@ -236,6 +278,111 @@ class WholeSearchTests {
           return search.place().restartsAfterFaults() <= 1
               && Set.copyOf(cells).size() == cells.size();
         });
+  }
+
+  @Test
+  void a_costly_start_is_paid_once_and_has_the_machine_to_itself() {
+    holds(
+        stack -> stack.is(Trait.SLOW_TO_START),
+        search -> {
+          List<Start> starts = search.place().starts();
+          return starts.get(1).time().compareTo(search.stack().start().multipliedBy(4)) > 0
+              && starts.stream()
+                  .skip(1)
+                  .allMatch(each -> each.hasKeptData() != each.isInterrupted());
+        });
+    holds(
+        stack -> stack.is(Trait.DATA_NAMES_ITS_COPY),
+        search -> search.place().starts().stream().filter(Start::hasKeptData).count() == 1);
+  }
+
+  @Test
+  void first_starts_get_a_fifth_of_two_cores_until_the_main_faults_have_begun() {
+    holds(
+        stack ->
+            stack.trait().truth() == Truth.SOUND
+                && stack.hasFirstStart()
+                && !stack.is(Trait.STATE_ON_HOST),
+        search -> {
+          Duration untilAll = search.lastBegun(List.of("outage", "failover", "kill"));
+          long early =
+              search.place().starts().stream()
+                  .filter(each -> each.isInterrupted() && each.time().compareTo(untilAll) < 0)
+                  .count();
+          Duration each =
+              search
+                  .stack()
+                  .start()
+                  .multipliedBy(search.stack().isSlowToStart() ? 4 : 1)
+                  .plusSeconds(2);
+          return each.multipliedBy(5 * early).compareTo(untilAll.multipliedBy(2)) <= 0;
+        });
+  }
+
+  @Test
+  void a_stuck_service_is_shown_before_its_long_wait_ends() {
+    holds(
+        stack ->
+            (stack.is(Trait.STUCK_AFTER_KILL) || stack.is(Trait.STUCK_AFTER_CALL))
+                && stack.limit().toMinutes() >= 3,
+        search -> search.room() < 4 || !search.place().blocks().get(0).isConfirmed());
+  }
+
+  @Test
+  void each_cause_is_shown_once_and_each_failed_cell_is_explained() {
+    holds(
+        is(Truth.FAILS),
+        search -> {
+          List<String> shown =
+              search.place().blocks().stream().map(each -> each.failure().group()).toList();
+          Set<String> listed =
+              search.record().failures().stream()
+                  .flatMap(each -> each.diagnoses().stream())
+                  .map(Diagnosis::group)
+                  .collect(Collectors.toSet());
+          return Set.copyOf(shown).size() == shown.size()
+              && shown.containsAll(listed)
+              && search.lastScreen().lines().filter(line -> line.startsWith("FAILED")).count()
+                  == listed.size()
+              && search.record().recovery().stream()
+                  .filter(cell -> cell.state().isFailure())
+                  .allMatch(cell -> listed.contains(cell.diagnoses().get(0).group()));
+        });
+  }
+
+  @Test
+  void nothing_is_printed_of_a_sound_stack_that_is_taken_back() {
+    holds(
+        stack ->
+            stack.trait().truth() == Truth.SOUND
+                && !stack.is(Trait.BACKLOG)
+                && !stack.is(Trait.STATE_ON_HOST),
+        search -> !search.log().contains("suspected") && search.place().blocks().isEmpty());
+    holds(is(Truth.FLAKY), search -> search.place().blocks().isEmpty());
+    holds(
+        stack -> stack.is(Trait.LOCKED_AT_FIRST_START),
+        search -> !search.log().contains("first start: ok"));
+  }
+
+  @Test
+  void the_time_left_is_nearly_always_within_its_range() {
+    Map<Boolean, Long> isRight =
+        searches.stream()
+            .filter(search -> is(Truth.FAILS).test(search.stack()))
+            .flatMap(Search::areEstimatesRight)
+            .collect(Collectors.partitioningBy(each -> each, Collectors.counting()));
+    assertThat(isRight.get(false)).isLessThanOrEqualTo(isRight.get(true) / 10);
+  }
+
+  @Test
+  void the_last_screen_of_a_log_stays_within_120_columns_except_for_paths() {
+    holds(
+        any -> true,
+        search ->
+            search
+                .lastScreen()
+                .lines()
+                .allMatch(line -> line.length() <= 120 || line.contains(folder.toString())));
   }
 
   @Test

@@ -24,11 +24,13 @@ import dev.ordeal.harness.recovery.table.Command;
 import dev.ordeal.harness.recovery.table.CopyWork;
 import dev.ordeal.harness.recovery.table.Place;
 import dev.ordeal.harness.recovery.table.Setup;
+import dev.ordeal.harness.recovery.table.TableProgress;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +56,18 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   /** A line that the search has printed. */
   public record Line(Duration time, String text) {}
 
+  /** A failure that it has shown whole. */
+  public record Block(Duration time, Diagnosis failure, boolean isConfirmed) {}
+
+  /** Its progress at some time. */
+  public record Glance(Duration time, TableProgress progress) {}
+
+  /** The launch of a copy. */
+  public record Start(Duration time, boolean isInterrupted, boolean hasKeptData) {}
+
+  private final List<Start> starts = new ArrayList<>();
+  private final List<Block> blocks = new ArrayList<>();
+  private final List<Glance> glances = new ArrayList<>();
   private final MadeUpStack stack;
   private final int room;
   private final SearchPlan plan;
@@ -133,10 +147,18 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
     if (!setupsAfterFaults.isEmpty()) {
       setupsAfterFaults.add(launch.setup());
     }
+    starts.add(
+        new Start(
+            Duration.ofNanos(time.now()), launch.firstStart().isPresent(), work.hasKeptData()));
     assertThat(++running).as("copies").isLessThanOrEqualTo(room);
     MadeUpCopy copy =
         new MadeUpCopy(
-            stack, time.newLoop(), launch.setup().stack(), egress, () -> launches.get() == number);
+            stack,
+            time.newLoop(),
+            launch.setup().stack(),
+            egress,
+            work.hasKeptData(),
+            () -> launches.get() == number);
     copy.sleepUntil(time.now() + 2 * SECOND);
     List<Event> history = new ArrayList<>();
     copy.run(
@@ -179,6 +201,28 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   @Override
   public void say(String words) {
     lines.add(new Line(Duration.ofNanos(time.now()), words));
+  }
+
+  @Override
+  public void understood(Diagnosis failure, boolean isConfirmed) {
+    blocks.add(new Block(Duration.ofNanos(time.now()), failure, isConfirmed));
+  }
+
+  @Override
+  public void copiesAt(TableProgress progress) {
+    glances.add(new Glance(Duration.ofNanos(time.now()), progress));
+  }
+
+  public List<Start> starts() {
+    return starts;
+  }
+
+  public List<Block> blocks() {
+    return blocks;
+  }
+
+  public List<Glance> glances() {
+    return glances;
   }
 
   @Override
@@ -237,7 +281,12 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   }
 
   @Override
-  public RealStack.Fit fit(boolean isStarting) {
+  public RealStack.Keeping keepData() {
+    return stack.isSlowToStart() ? RealStack.Keeping.KEPT : RealStack.Keeping.NOT_WORTH_IT;
+  }
+
+  @Override
+  public RealStack.Fit fit() {
     return new RealStack.Fit(room, 2, Optional.empty());
   }
 

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -49,15 +50,18 @@ public record RecoveryTable(List<RecoveryCell> cells) {
 
   /** Returns the table as text, the heading first. */
   public List<List<String>> rows() {
+    return rows(faults(), RecoveryCell::text);
+  }
+
+  /** The same with these columns, and these words for a cell. */
+  public List<List<String>> rows(List<String> faults, Function<RecoveryCell, String> words) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(Tried.both(List.of("service"), faults()));
+    rows.add(Tried.both(List.of("service"), faults));
     for (String service : services()) {
       rows.add(
           Tried.both(
               List.of(service),
-              faults().stream()
-                  .map(fault -> cell(service, fault).map(RecoveryCell::text).orElse("-"))
-                  .toList()));
+              faults.stream().map(fault -> cell(service, fault).map(words).orElse("-")).toList()));
     }
     return rows;
   }

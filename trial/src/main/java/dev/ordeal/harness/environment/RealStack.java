@@ -60,15 +60,33 @@ public interface RealStack extends ServicesTarget {
     /** Returns whether a connection from this machine has outlasted a run of the tests. */
     boolean keepsClients();
 
+    /** Finds how many copies fit, from the oldest that runs. That can take a few seconds. */
+    Fit fit() throws IOException;
+
     /**
-     * Finds how many copies fit, from the oldest that runs. That can take a few seconds.
-     *
-     * @param isStarting whether that copy still starts, and so may grow
+     * Stops the only copy cleanly and keeps its data, if its start has cost much work that a start
+     * on existing data may not need. That can take a minute.
      */
-    Fit fit(boolean isStarting) throws IOException;
+    default Keeping keepData() throws IOException {
+      return Keeping.NOT_WORTH_IT;
+    }
+
+    /** Returns the environment of one more copy, which begins from the data that was kept. */
+    default Environment environmentOnKeptData(Duration startLimit) {
+      return environment(/* onlyCreates= */ false, startLimit);
+    }
 
     @Override
     void close();
+  }
+
+  /** What has become of the data of the first copy. */
+  enum Keeping {
+    /** The copy still runs. */
+    NOT_WORTH_IT,
+    KEPT,
+    /** The copy is stopped, but not cleanly, or its data is too large. */
+    FAILED
   }
 
   /**

@@ -20,6 +20,7 @@ public final class Heartbeat implements AutoCloseable {
   private final Consumer<String> out;
   private final LongSupplier clock;
   private final long startNanos;
+  private long quietNanos = QUIET_NANOS;
   private long printedNanos;
   private String status;
   private boolean isClosed;
@@ -59,13 +60,18 @@ public final class Heartbeat implements AutoCloseable {
     status = words;
   }
 
+  /** Sets how long it waits, for a task that prints its own progress. */
+  public synchronized void setQuiet(Duration time) {
+    quietNanos = time.toNanos();
+  }
+
   /** Restarts the wait; call it after printing anything else. */
   public synchronized void postpone() {
     printedNanos = clock.getAsLong();
   }
 
   synchronized void printIfQuiet() {
-    if (!isClosed && clock.getAsLong() - printedNanos >= QUIET_NANOS) {
+    if (!isClosed && clock.getAsLong() - printedNanos >= quietNanos) {
       print();
     }
   }

@@ -15,7 +15,7 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
   /** Every wait is at least this much longer than what was measured or asked for. */
   public static final Duration SLACK = Duration.ofSeconds(30);
 
-  /** With the pause before the next run, a suspicion still comes within a minute. */
+  /** With the pause before the next run, a suspicion of a quick stack comes within a minute. */
   private static final Duration LATEST_SUSPICION = Duration.ofSeconds(40);
 
   /**
@@ -55,9 +55,14 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
         .orElse(SLACK.toNanos());
   }
 
-  /** Returns how long the tests may fail after a fault before a suspicion is told. */
+  /**
+   * Returns how long the tests may fail after a fault before a suspicion is told. A service that
+   * starts again gets longer than its first start took.
+   */
   long suspicionNanos() {
-    return Math.min(LATEST_SUSPICION.toNanos(), longestWait() / 2);
+    return Math.max(
+        startLength().plus(SLACK.dividedBy(6)).toNanos(),
+        Math.min(LATEST_SUSPICION.toNanos(), longestWait() / 2));
   }
 
   /** Returns how long a stack that works is watched. */

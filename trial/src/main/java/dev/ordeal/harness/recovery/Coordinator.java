@@ -35,6 +35,11 @@ public interface Coordinator {
     return true;
   }
 
+  /** Returns whether the copy begins from the data of an earlier one, which has had the set-up. */
+  default boolean hasKeptData() {
+    return false;
+  }
+
   /** Returns the service that another copy has found stuck after a fault of the same service. */
   default Optional<String> knownStuck() {
     return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.recovery;
 
 import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.report.search.Diagnosis;
 import java.util.List;
 
 /** What a check tells the {@link Coordinator} of its copy. */
@@ -35,6 +36,9 @@ public sealed interface CopyEvent {
    * @param evidence a sentence, and then what the logs add to it
    */
   record Suspected(List<String> evidence) implements CopyEvent {}
+
+  /** The check can already describe its failure, but still has to make sure. */
+  record Explained(Diagnosis likely) implements CopyEvent {}
 
   /** A restart of this service alone has repaired the stack. */
   record FoundStuck(String service) implements CopyEvent {}

@@ -68,6 +68,15 @@ public record EgressNotes(EgressPolicy policy) {
     };
   }
 
+  /** Returns whether the way out is closed, and the stack has never wanted it. */
+  public boolean isUsual() {
+    return List.of(EgressPolicy.State.CLOSED, EgressPolicy.State.UNDECIDED).contains(policy.state())
+        && policy.shared().names().isEmpty()
+        && policy.wanted().isEmpty()
+        && policy.refused().isEmpty()
+        && policy.left().isEmpty();
+  }
+
   public long left() {
     return sum(policy.left());
   }

@@ -43,7 +43,7 @@ public record FailedRun(
   private Diagnosis diagnosis(String what, List<Line> lines, Symptom symptom) {
     return new Diagnosis(
         what + " after " + ServiceFault.describe(target, steps),
-        result.cause() + " " + faulted(),
+        result.cause() + " " + faulted() + (symptom == Symptom.CRASHES ? " crashes" : ""),
         Stream.concat(call.stream().flatMap(each -> each.lines().stream()), lines.stream())
             .toList(),
         symptom);
@@ -57,7 +57,7 @@ public record FailedRun(
   public Diagnosis ofRecovery(
       RecoveryRule rule, Optional<ConnectionChange> network, Set<String> healthy) {
     Observation run = rule.lastUnaided();
-    Optional<String> stuck = rule.stuckService();
+    Optional<String> stuck = rule.likelyStuck();
     List<Line> lines = new ArrayList<>();
     lines.add(
         new Line(

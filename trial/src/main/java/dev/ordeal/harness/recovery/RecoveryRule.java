@@ -211,6 +211,18 @@ public final class RecoveryRule implements Rule {
     return stuck;
   }
 
+  /** Returns that service already when the first runs after its restart have passed. */
+  Optional<String> likelyStuck() {
+    return phase == Phase.RESTARTING_IN_TURN && watch.seemsRecovered() && !first.keepsReturning()
+        ? Optional.of(suspect())
+        : stuck;
+  }
+
+  /** Returns the result that the rule will give if that service is indeed the stuck one. */
+  public Optional<RecoveryResult> likelyResult() {
+    return likelyStuck().map(service -> ofStuck(service).result());
+  }
+
   /** Returns whether the stack has failed for longer than most that recover, and is not helped. */
   private boolean isWaitingLong() {
     Observation last = first.last();
@@ -265,7 +277,7 @@ public final class RecoveryRule implements Rule {
         (first.keepsReturning() ? "failing again and again for " : "still failing after ")
             + (seconds < 120 ? seconds + " s" : seconds / 60 + " min");
     return lasting
-        + stuck
+        + likelyStuck()
             .map("; repaired by a restart of %s"::formatted)
             .orElse(
                 wasRepaired()
@@ -274,15 +286,19 @@ public final class RecoveryRule implements Rule {
   }
 
   public boolean wasRepaired() {
-    return stuck.isPresent() || phase.compareTo(Phase.WAITING_AGAIN) >= 0;
+    return likelyStuck().isPresent() || phase.compareTo(Phase.WAITING_AGAIN) >= 0;
   }
 
   private Next stuck() {
     stuck = Optional.of(suspect());
+    return ofStuck(suspect());
+  }
+
+  private Done ofStuck(String service) {
     return failed(
         Outcome.BROKEN,
-        "No recovery: %s %s once %s was restarted.".formatted(symptom(), repair(), suspect()),
-        "no recovery without a restart of " + suspect());
+        "No recovery: %s %s once %s was restarted.".formatted(symptom(), repair(), service),
+        "no recovery without a restart of " + service);
   }
 
   private Next unnamed(String why) {
@@ -376,7 +392,7 @@ public final class RecoveryRule implements Rule {
         .collect(Collectors.joining());
   }
 
-  private Next failed(Outcome outcome, String words, String cause) {
+  private Done failed(Outcome outcome, String words, String cause) {
     return done(
         outcome,
         first.last().beganNanos() - faults.endedNanos(),
@@ -385,7 +401,7 @@ public final class RecoveryRule implements Rule {
         RecoveryResult.Details.NONE);
   }
 
-  private Next done(
+  private Done done(
       Outcome outcome, long nanos, String words, String cause, RecoveryResult.Details details) {
     return new Done(
         new RecoveryResult(

@@ -67,6 +67,11 @@ final class Watch {
     return last().isGood() && streak > furtherRuns();
   }
 
+  /** Returns whether the last runs have passed, too many for chance. */
+  boolean seemsRecovered() {
+    return streak >= LEAST_ERRORS && last().isGood();
+  }
+
   boolean hasFailed() {
     boolean isLate = last().beganNanos() >= deadlineNanos();
     // Waiting does not start a service that has no restart policy.

@@ -35,6 +35,7 @@ final class RealFailures {
   private final FailureList list = new FailureList();
   private final Map<Path, Signature> known = new LinkedHashMap<>();
   private final Set<Path> seen = new HashSet<>();
+  private final Set<String> causes = new HashSet<>();
 
   RealFailures(SearchPlan plan) throws IOException {
     this.plan = plan;
@@ -86,7 +87,9 @@ final class RealFailures {
         own,
         ScenarioText.of(
             scenario.expecting(failure), diagnoses.stream().map(Diagnosis::title).toList()));
-    if (list.failing(any -> true).stream().anyMatch(signature::is)) {
+    // One service can be stuck for two reasons, and each failed cell needs its explanation.
+    boolean isNewCause = causes.addAll(diagnoses.stream().map(Diagnosis::group).toList());
+    if (!isNewCause && list.failing(any -> true).stream().anyMatch(signature::is)) {
       return;
     }
     // Scripts look there for the failure that a search has listed last.
@@ -140,7 +143,7 @@ final class RealFailures {
         .filter(file -> plan.accepts(file) && !seen.contains(file))
         .map(
             file ->
-                "No cell showed the known failure %s. To check whether it is fixed, run: %s"
+                "No cell showed the known failure %s. To check whether it is fixed, run:\n  %s"
                     .formatted(file, recheck(file)))
         .toList();
   }

@@ -159,8 +159,13 @@ final class RealSearch {
   ClusterSearch.Result run() throws TrialException, IOException {
     notes.addAll(stack().changes());
     notes.forEach(note -> progress.say("note: " + note));
-    notes.add(stack().suite().orElseThrow().note());
-    progress.say(stack().suite().orElseThrow().note());
+    TestSuite suite = stack().suite().orElseThrow();
+    notes.add(suite.note());
+    if (suite.usesHost() && !stack().hasPods()) {
+      progress.usualNote(suite.note());
+    } else {
+      progress.say(suite.note());
+    }
     progress.say(
         "starting %s on %s; faults hit %s"
             .formatted(
@@ -215,6 +220,10 @@ final class RealSearch {
   private void carryOut(Command command) {
     if (command instanceof Command.Say say) {
       progress.say(say.words());
+    } else if (command instanceof Command.Show show) {
+      progress.understood(show.diagnosis(), show.isConfirmed());
+    } else if (command instanceof Command.UsualNote note) {
+      progress.usualNote(note.words());
     } else if (command instanceof Command.Fill fill) {
       progress.filled(fill.cell());
     } else if (command instanceof Command.Settle settle) {
@@ -249,7 +258,7 @@ final class RealSearch {
         && report.run().isPresent()
         && unclear.add(result.words())) {
       notes.add(
-          "To repeat the unclear trial of %s, run: %s%s"
+          "To repeat the unclear trial of %s, run:\n  %s%s"
               .formatted(
                   question.fault().name(),
                   Shell.ordeal("replay", report.run().get().run().path()),
@@ -261,8 +270,7 @@ final class RealSearch {
     if (interrupted.getAsBoolean()) {
       run.send(new Event.Stop());
     }
-    progress.working(machine.status());
-    machine.timeLeft().ifPresent(progress::endsIn);
+    progress.copiesAt(machine.progress());
     if (!hasExplainedStart && elapsedNanos() > SLOW_START_NANOS) {
       Optional<String> refusals = egress.whileStarting();
       refusals.ifPresent(progress::say);
@@ -295,6 +303,9 @@ final class RealSearch {
     }
     List<String> ofEgress =
         egress.tally().map(words -> hasEnded ? words : "so far, " + words).stream().toList();
+    if (egress.isUsual()) {
+      ofEgress.forEach(progress::usualNote);
+    }
     SearchPage page =
         new SearchPage(
             new SearchRecord(

@@ -7,6 +7,7 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SystemProbe;
+import dev.ordeal.harness.recovery.table.TableProgress;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.Diagnosis;
@@ -53,6 +54,20 @@ public interface SearchProgress {
 
   /** Called when a cell of the recovery table gets another state. */
   default void filled(RecoveryCell cell) {}
+
+  /** Called about once a second in a search of real copies. */
+  default void copiesAt(TableProgress progress) {}
+
+  /** Called once for each failure of a stack, as soon as it is understood. */
+  default void understood(Diagnosis failure, boolean isConfirmed) {}
+
+  /** Called once for each warning. */
+  default void warned(Diagnosis warning) {
+    say("warning: " + warning.title() + "\n" + warning.text().indent(2).stripTrailing());
+  }
+
+  /** Hears that a note of the page need not be printed, since nearly every search has it. */
+  default void usualNote(String note) {}
 
   /** Called as soon as a failure is on disk. */
   default void seen(Failure failure, List<String> drawn, Path directory, String command) {}

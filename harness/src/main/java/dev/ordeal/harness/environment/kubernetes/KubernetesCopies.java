@@ -211,8 +211,8 @@ final class KubernetesCopies implements RealStack.Copies {
   }
 
   @Override
-  public RealStack.Fit fit(boolean isStarting) {
-    return new RealStack.Fit(isStarting ? 1 : COPIES, STARTS, Optional.empty());
+  public RealStack.Fit fit() {
+    return new RealStack.Fit(COPIES, STARTS, Optional.empty());
   }
 
   @Override

@@ -61,12 +61,14 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private boolean hasRetried;
   private boolean hasPassed;
 
-  MadeUpApplication(MadeUpStack stack, Scheduler clock, long seed) {
+  MadeUpApplication(MadeUpStack stack, Scheduler clock, long seed, boolean hasKeptData) {
     this.stack = stack;
     this.clock = clock;
     random = new SplittableRandom(seed);
     // The first start of such a stack imports its schema.
-    readyNanos = clock.now() + stack.start().toNanos() * (stack.is(Trait.SLOW_TO_START) ? 4 : 1);
+    readyNanos =
+        clock.now() + stack.start().toNanos() * (stack.isSlowToStart() && !hasKeptData ? 4 : 1);
+    hasLeftovers = hasKeptData && stack.is(Trait.DATA_NAMES_ITS_COPY);
   }
 
   boolean isDown(String service) {

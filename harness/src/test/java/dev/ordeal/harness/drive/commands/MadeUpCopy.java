@@ -51,6 +51,7 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
       TrialLoop loop,
       Target target,
       EgressPolicy policy,
+      boolean hasKeptData,
       BooleanSupplier hasStateOnHost) {
 
     this.loop = loop;
@@ -58,7 +59,7 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
 
     services = ServicesTarget.servicesOf(target);
 
-    application = new MadeUpApplication(stack, loop, stack.seed() + loop.now());
+    application = new MadeUpApplication(stack, loop, stack.seed() + loop.now(), hasKeptData);
     containers = new MadeUpContainers(stack, loop, services, application, policy, hasStateOnHost);
   }
 

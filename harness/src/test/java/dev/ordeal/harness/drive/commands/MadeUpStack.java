@@ -41,6 +41,8 @@ public record MadeUpStack(
   public enum Trait {
     PLAIN(Truth.SOUND),
     SLOW_TO_START(Truth.SOUND),
+    /** It is slow to start too, and its data works only in the copy that wrote it. */
+    DATA_NAMES_ITS_COPY(Truth.SOUND),
     /** It retries a broken call and stores the write, but the tests have a limit of latency. */
     SLOW_RETRY(Truth.SOUND),
     /** It confirms a write whose call is broken, and stores it some seconds later. */
@@ -105,11 +107,17 @@ public record MadeUpStack(
                 ? random.nextInt(50, 500)
                 : 50L << random.nextInt(8)),
         Duration.ofSeconds(
-            trait == Trait.SLOW_TO_START ? random.nextInt(10, 28) : random.nextInt(3)),
+            trait.isAnyOf(Trait.SLOW_TO_START, Trait.DATA_NAMES_ITS_COPY)
+                ? random.nextInt(10, 28)
+                : random.nextInt(3)),
         trait == Trait.RECOVERS_LATE
             ? limit.plusSeconds(random.nextInt(15, 30))
             : Duration.ofSeconds(random.nextInt(12)),
         limit);
+  }
+
+  public boolean isSlowToStart() {
+    return trait.isAnyOf(Trait.SLOW_TO_START, Trait.DATA_NAMES_ITS_COPY);
   }
 
   public boolean is(Trait other) {

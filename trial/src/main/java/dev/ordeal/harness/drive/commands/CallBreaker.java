@@ -1,6 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.recovery.BrokenCall;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryRule;
@@ -16,7 +17,9 @@ import dev.ordeal.harness.recovery.calls.RecordedRun.Hit;
 import dev.ordeal.harness.recovery.calls.SeenCall;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -35,6 +38,9 @@ final class CallBreaker {
   /** Two reads are over a second apart, so that a time of day differs between their answers. */
   private static final long BETWEEN_READS_NANOS = SECOND + SECOND / 10;
 
+  /** Most writes that are only late have arrived by then. */
+  private static final long SUSPICIOUS_NANOS = 15 * SECOND;
+
   /** A call that does not come this often in a row is not waited for. */
   private static final int MISSES = 2;
 
@@ -43,6 +49,7 @@ final class CallBreaker {
   private final CallMap map;
   private final BreakCall step;
   private final Duration effectLimit;
+  private final Consumer<CopyEvent> events;
 
   /** The first run in which the call was broken. */
   private Optional<RunRecorder.Ended> broken = Optional.empty();
@@ -61,7 +68,13 @@ final class CallBreaker {
    * @param effectLimit how long the effect of a write may take; zero for a first look
    */
   CallBreaker(
-      RunningCopy copy, RunRecorder recorder, CallMap map, BreakCall step, Duration effectLimit) {
+      RunningCopy copy,
+      RunRecorder recorder,
+      CallMap map,
+      BreakCall step,
+      Duration effectLimit,
+      Consumer<CopyEvent> events) {
+    this.events = events;
     this.copy = copy;
     this.recorder = recorder;
     this.map = map;
@@ -172,6 +185,7 @@ final class CallBreaker {
 
   /** Sends the read again until it shows the effect, or until the effect is overdue. */
   private void awaitEffect(MissedEffect effect) {
+    boolean isSuspected = false;
     for (long since = copy.now(); mayRead(effect); ) {
       recorder.attach();
       Optional<Answer> answer =
@@ -184,6 +198,10 @@ final class CallBreaker {
       boolean isOverdue = waited >= Math.max(effectLimit.toNanos(), BETWEEN_READS_NANOS);
       if (effect.isExplained() || (isOverdue && (effect.persists() || answer.isEmpty()))) {
         return;
+      }
+      if (!isSuspected && waited >= SUSPICIOUS_NANOS && effect.persists()) {
+        isSuspected = true;
+        events.accept(new CopyEvent.Suspected(List.of(effect.words())));
       }
       copy.sleepUntil(
           copy.now() + Math.min(10 * SECOND, Math.max(BETWEEN_READS_NANOS, waited / 4)));

@@ -3,6 +3,7 @@ package dev.ordeal.harness.drive.commands;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.recovery.ControlRule;
+import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
@@ -13,6 +14,7 @@ import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.walk.WalkStep;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Learns the calls of one copy of a stack, and has a {@link CallBreaker} for each that is broken.
@@ -81,8 +83,9 @@ final class CallSteps {
     }
   }
 
-  void take(WalkStep.BreakCall step, Duration effectLimit) {
-    CallBreaker breaker = new CallBreaker(copy, recorder, map.orElseThrow(), step, effectLimit);
+  void take(WalkStep.BreakCall step, Duration effectLimit, Consumer<CopyEvent> events) {
+    CallBreaker breaker =
+        new CallBreaker(copy, recorder, map.orElseThrow(), step, effectLimit, events);
     latest = Optional.of(breaker);
     isJudged = false;
     // Other copies get a turn in every second step. One in each would add half to its length.

@@ -125,6 +125,9 @@ final class FirstStart {
     if (!isSuspected && nanos > Baseline.SLACK.toNanos() + quietNanos) {
       isSuspected = true;
       coordinator.tell(new CopyEvent.Suspected(List.of(symptom(problem))));
+      if (isKillTold && !coordinator.equals(Coordinator.NONE)) {
+        coordinator.tell(evidence.explainEarly(failure(problem)));
+      }
     }
   }
 

@@ -208,7 +208,10 @@ final class RecoveryCheck {
       coordinator.tell(new CopyEvent.Learned(calls.get().learn()));
     } else if (step instanceof WalkStep.BreakCall broken) {
       items.filter(any -> brokenCall().isEmpty()).ifPresent(ItemClients::forget);
-      calls.orElseThrow().take(broken, patience == Patience.FIRST_LOOK ? Duration.ZERO : limit());
+      calls
+          .orElseThrow()
+          .take(
+              broken, patience == Patience.FIRST_LOOK ? Duration.ZERO : limit(), coordinator::tell);
     } else if (step instanceof WalkStep.AwaitSuite) {
       goOn(awaitRecovery(patience), patience);
     } else {
@@ -332,6 +335,7 @@ final class RecoveryCheck {
   /** Runs the tests and restarts services as a rule asks, until it has decided. */
   private RecoveryResult follow(Rule rule, Urgency ofFirstRun) {
     boolean isSuspected = coordinator.equals(Coordinator.NONE);
+    boolean isExplained = isSuspected;
     for (Urgency urgency = ofFirstRun; ; ) {
       Observation run = observe(urgency);
       Rule.Next next = rule.after(run);
@@ -339,6 +343,10 @@ final class RecoveryCheck {
       urgency = Urgency.USUAL;
       if (rule instanceof RecoveryRule recovery) {
         isSuspected = isSuspected || tellSuspicion(recovery);
+        if (!isExplained && recovery.likelyResult().isPresent()) {
+          isExplained = true;
+          coordinator.tell(evidence.explainEarly(recovery.likelyResult().get()));
+        }
         recovery.stuckService().map(CopyEvent.FoundStuck::new).ifPresent(coordinator::tell);
         if (!run.isGood()) {
           // The run after one that has failed may be the one that gives a cell its time.

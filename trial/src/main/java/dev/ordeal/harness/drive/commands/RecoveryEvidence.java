@@ -463,6 +463,13 @@ final class RecoveryEvidence {
     return logs;
   }
 
+  /** Describes the failure that the present check is likely to end with. */
+  CopyEvent.Explained explainEarly(RecoveryResult likely) {
+    Diagnosis found = diagnosis(likely, newSteps());
+    seen.failedStart = Optional.empty(); // The start may still succeed.
+    return new CopyEvent.Explained(found);
+  }
+
   private Diagnosis diagnosis(RecoveryResult result, List<WalkStep> steps) {
     FailedRun run =
         new FailedRun(

@@ -61,6 +61,7 @@ final class TestRuns {
     setup =
         suite
             .setup()
+            .filter(any -> !coordinator.hasKeptData())
             .map(command -> PlacedCheck.of(copy, command).subList(0, 1))
             .map(
                 parts ->

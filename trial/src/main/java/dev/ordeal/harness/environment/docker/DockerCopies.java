@@ -2,6 +2,7 @@ package dev.ordeal.harness.environment.docker;
 
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.docker.compose.StackCopies;
+import dev.ordeal.harness.target.Launch;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,6 +18,15 @@ public final class DockerCopies extends StackCopies {
 
   @Override
   public Environment environment(boolean onlyCreates, Duration startLimit) {
-    return new DockerEnvironment(Optional.empty(), Optional.of(new Launch(this, onlyCreates)));
+    return of(new Launch(this, onlyCreates, /* hasKeptData= */ false));
+  }
+
+  @Override
+  public Environment environmentOnKeptData(Duration startLimit) {
+    return of(new Launch(this, /* onlyCreates= */ false, /* hasKeptData= */ true));
+  }
+
+  private static Environment of(Launch launch) {
+    return new DockerEnvironment(Optional.empty(), Optional.of(launch));
   }
 }

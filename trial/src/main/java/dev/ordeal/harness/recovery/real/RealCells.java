@@ -73,11 +73,6 @@ public record RealCells(
     return space.workload().settings().get(CommandWorkload.RECOVERY_LIMIT);
   }
 
-  @Override
-  public Duration startLimit() {
-    return space.workload().settings().get(CommandWorkload.SETUP_LIMIT);
-  }
-
   /**
    * Returns the cells of a shard: column by column, and first the services that most others need.
    */

@@ -36,6 +36,7 @@ import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -118,14 +119,15 @@ public final class RealTrial implements Walk, TrialListener, Coordinator.OfWalk 
 
   private Optional<TrialResult> run(RealStack.Copies copies) throws TrialException, IOException {
     TrialScript listed = scenario.script();
+    Duration limit = scenario.plan().workload().settings().get(CommandWorkload.SETUP_LIMIT);
     TrialPlan plan =
         scenario
             .plan()
             .change()
             .on(
-                copies.environment(
-                    interruptsStart(),
-                    scenario.plan().workload().settings().get(CommandWorkload.SETUP_LIMIT)))
+                coordinator.hasKeptData()
+                    ? copies.environmentOnKeptData(limit)
+                    : copies.environment(interruptsStart(), limit))
             .nemesis(nemesis())
             .plan();
     Optional<String> refusal = TrialLifecycle.refusal(plan, listed);

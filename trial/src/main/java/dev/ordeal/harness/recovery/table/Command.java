@@ -2,6 +2,7 @@ package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,14 @@ public sealed interface Command {
    *
    * @param faults all faults that it may get
    * @param firstStart the job that must start it, which is then its only one
+   * @param first how the first copy has started
    */
-  record Launch(Copy copy, Setup setup, List<WalkStep> faults, Optional<Job.Trial> firstStart)
+  record Launch(
+      Copy copy,
+      Setup setup,
+      List<WalkStep> faults,
+      Optional<Job.Trial> firstStart,
+      Optional<Baseline> first)
       implements Command {}
 
   /** A command for a copy that has been launched. */
@@ -26,23 +33,28 @@ public sealed interface Command {
 
   record GrantTurn(Copy copy) implements ToCopy {}
 
-  /** What other copies have found out: how the first has started, and which service is stuck. */
-  record Hints(Copy copy, Optional<Baseline> first, Optional<String> stuck) implements ToCopy {}
+  /** Restart this service first, which another copy has found stuck after such a fault. */
+  record Hint(Copy copy, Optional<String> stuck) implements ToCopy {}
 
   /** End its trial where it is, and remove it. */
   record End(Copy copy) implements ToCopy {}
 
-  /**
-   * Find how many copies can run.
-   *
-   * @param isOfStart whether the first is still starting, so that its size is not final
-   */
-  record Measure(Setup setup, boolean isOfStart) implements Command {}
+  /** Find how many copies can run. */
+  record Measure(Setup setup) implements Command {}
+
+  /** Stop the only copy and keep its data, if that is worth it. */
+  record KeepData() implements Command {}
 
   /** Say when this time has come, at which a copy may get its turn. */
   record WakeAt(long nanos) implements Command {}
 
   record Say(String words) implements Command {}
+
+  /** Show a failure whole. Until it is confirmed, its long wait still runs. */
+  record Show(Diagnosis diagnosis, boolean isConfirmed) implements Command {}
+
+  /** Put a note on the page alone, since nearly every search has it. */
+  record UsualNote(String words) implements Command {}
 
   /** Say something that the page must have too. */
   record Note(String words) implements Command {}

@@ -22,11 +22,14 @@ public final class Copy {
   /** When its job began; before the first, when its tests first ran. */
   long sinceNanos;
 
+  /** Whether it begins from the data of the first copy. */
+  boolean hasKeptData;
+
   boolean hasRunTests;
   boolean awaitsJob;
   boolean isToldToEnd;
   String activity = "starting the stack";
-  Command.Hints hints = new Command.Hints(this, Optional.empty(), Optional.empty());
+  Optional<String> knownStuck = Optional.empty();
 
   private final List<Question> served = new ArrayList<>();
   private State state = State.STARTING;

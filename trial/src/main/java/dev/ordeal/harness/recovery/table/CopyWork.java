@@ -30,7 +30,7 @@ public final class CopyWork implements Coordinator {
   private Optional<RunningCopy> running = Optional.empty();
   private Runnable endEarly = () -> {};
   private Runnable turn = () -> {};
-  private Command.Hints hints;
+  private Optional<String> knownStuck = Optional.empty();
   private Optional<Job> job = Optional.empty();
   private List<RecoveryResult> results = new ArrayList<>();
   private boolean tookEffect;
@@ -40,7 +40,7 @@ public final class CopyWork implements Coordinator {
   CopyWork(Command.Launch launch, Consumer<Event> events) {
     this.launch = launch;
     this.events = events;
-    hints = new Command.Hints(launch.copy(), Optional.empty(), Optional.empty());
+
     launch.firstStart().ifPresent(this::begin);
   }
 
@@ -65,8 +65,8 @@ public final class CopyWork implements Coordinator {
       begin(run.job());
     } else if (command instanceof Command.GrantTurn) {
       turn.run();
-    } else if (command instanceof Command.Hints given) {
-      hints = given;
+    } else if (command instanceof Command.Hint hint) {
+      knownStuck = hint.stuck();
     } else {
       endEarly.run();
     }
@@ -166,13 +166,18 @@ public final class CopyWork implements Coordinator {
   }
 
   @Override
+  public boolean hasKeptData() {
+    return launch.copy().hasKeptData;
+  }
+
+  @Override
   public Optional<String> knownStuck() {
-    return hints.stuck();
+    return knownStuck;
   }
 
   @Override
   public Optional<Baseline> firstBaseline() {
-    return hints.first();
+    return launch.first();
   }
 
   @Override

@@ -1,13 +1,16 @@
 package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.recovery.Patience;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -25,6 +28,10 @@ final class Dispatcher {
 
   /** A start takes the most processor time, so no more than these are interrupted at once. */
   private static final int MOST_FIRST_STARTS = 2;
+
+  /** Until each service has had these faults, first starts get a fifth of the processor. */
+  private static final Set<ServiceFault> BEFORE_FIRST_STARTS =
+      EnumSet.of(ServiceFault.OUTAGE, ServiceFault.FAILOVER, ServiceFault.KILL);
 
   /** More broken calls than these leak enough to empty most pools. */
   private static final int MOST_EARLIER_CALLS = 40;
@@ -46,6 +53,9 @@ final class Dispatcher {
 
   /** How many copies there were when a further one did not start. */
   private int ceiling = Integer.MAX_VALUE;
+
+  /** How many starts take a fifth of the processor's time so far. */
+  private long cheapStarts;
 
   private boolean hadSeveral;
   private boolean hasAnyStarted;
@@ -78,10 +88,20 @@ final class Dispatcher {
   void setCapacity(int room, int starts) {
     capacity = Math.min(room, controlCopy.isPresent() ? ceiling : capacity);
     mostStarting = starts;
-    copies.stream()
-        .skip(capacity)
-        .filter(each -> each.state() == Copy.State.STARTING)
-        .forEach(Copy::end);
+  }
+
+  /** Hears how long the search has run, and how long a start keeps a core busy. */
+  void setTimes(long elapsedNanos, long startNanos) {
+    cheapStarts = elapsedNanos * mostStarting / 5 / Math.max(1, startNanos);
+  }
+
+  private boolean mayBeginFirstStart() {
+    return planner.all().filter(each -> each.isFirstStart() && each.hasBegun()).count()
+            < cheapStarts
+        || planner
+            .waitingForCopy()
+            .noneMatch(
+                each -> BEFORE_FIRST_STARTS.contains(each.fault().cell().orElseThrow().fault()));
   }
 
   int capacity() {
@@ -201,7 +221,7 @@ final class Dispatcher {
     Stream<Job.Trial> next =
         planner
             .waiting()
-            .limit(running < MOST_FIRST_STARTS ? 1 : 0)
+            .limit(running < MOST_FIRST_STARTS && mayBeginFirstStart() ? 1 : 0)
             .map(cell -> cell.trial(Kind.ALONE));
     return Stream.of(planner.repeats(), likelyNeeds(), next)
         .flatMap(some -> some)

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery.table;
 
+import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.Urgency;
@@ -16,7 +17,10 @@ public sealed interface Event {
   record Stop() implements Event {}
 
   /** The answer to {@link Command.Measure}. */
-  record Measured(Room room, boolean isOfStart) implements Event {}
+  record Measured(Room room) implements Event {}
+
+  /** The answer to {@link Command.KeepData}. */
+  record Kept(RealStack.Keeping outcome) implements Event {}
 
   /** The check of a copy has something to tell. */
   record Told(Copy copy, CopyEvent news) implements Event {}

@@ -90,8 +90,8 @@ public final class Question {
   /** The questions that its shared copy had served before. */
   private List<Question> earlier = List.of();
 
-  private boolean isReopened;
   private Optional<String> evidence = Optional.empty();
+  private Optional<Diagnosis> likelyDiagnosis = Optional.empty();
   private Optional<Answer> answer = Optional.empty();
 
   Question(Fault fault) {
@@ -188,17 +188,16 @@ public final class Question {
     suspected.clear();
     reports.clear();
     evidence = Optional.empty();
+    likelyDiagnosis = Optional.empty();
     answer = Optional.empty();
   }
 
   /** Opens it again, since its fault has failed in the trial of a later question. */
   void reopen(Report failed) {
-    isReopened = true;
-    reports.clear();
-    begun.clear();
-    begun.add(Kind.ALONE);
-    reports.put(Kind.ALONE, failed);
-    answer = Optional.empty();
+    forget();
+    begun.add(Kind.SHARED);
+    reports.put(Kind.SHARED, failed);
+    suspect(Kind.SHARED, failed.result().words());
   }
 
   /** Notes that a trial fails or is slow to recover, and returns whether that is news. */
@@ -207,6 +206,20 @@ public final class Question {
     boolean isNews = evidence.isEmpty();
     evidence = evidence.or(() -> Optional.of(words));
     return isNews;
+  }
+
+  /** Counts its trials that have failed or are slow to recover, and have not passed after all. */
+  int suspectedTrials() {
+    return (int)
+        suspected.stream().filter(kind -> report(kind).filter(Report::isPass).isEmpty()).count();
+  }
+
+  void explain(Diagnosis likely) {
+    likelyDiagnosis = Optional.of(likely);
+  }
+
+  Optional<Diagnosis> likelyDiagnosis() {
+    return likelyDiagnosis;
   }
 
   /** Returns why it was first suspected. */
@@ -306,7 +319,7 @@ public final class Question {
           .<Next>map(quiet -> new Believe(quiet.outcome().isFailure() ? quiet : unclear))
           .orElse(new Try(Kind.UNDISTURBED));
     }
-    return proof.outcome().isFailure() && shared.isEmpty() && needsRepeat && !isReopened
+    return proof.outcome().isFailure() && shared.isEmpty() && needsRepeat
         ? repeated(proof)
         : new Believe(proof);
   }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /**
  * Chooses what to change when the tests fail without a fault. Until the first fault nothing is
  * lost, so the stack may start again for each remedy in turn. A table that has had faults begins
- * again only once, and so with every remedy that may help.
+ * again only once, and so with milder traffic and one copy at once.
  */
 final class Remedies {
   /**
@@ -64,7 +64,7 @@ final class Remedies {
     Optional<TrafficMode> traffic =
         milder
             .filter(any -> unfit.outcome() == Outcome.UNUSABLE_TESTS)
-            .map(mode -> hadFaults || isFlaky ? TrafficMode.TESTS : mode);
+            .map(mode -> isFlaky ? TrafficMode.TESTS : mode);
     // Only tests on the host could pass because they reach another copy.
     boolean mayBeCopies =
         wasAmongCopies

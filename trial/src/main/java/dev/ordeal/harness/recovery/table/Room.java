@@ -22,11 +22,6 @@ public record Room(int copies, int starts, Optional<String> limit) {
     if (asked.setup().isAlone() || copies.obstacle().isPresent()) {
       return one(copies.obstacle().filter(any -> !asked.setup().isAlone()));
     }
-    if (asked.isOfStart()) {
-      RealStack.Fit fit = copies.fit(/* isStarting= */ true);
-      int room = Math.min(chosen.orElse(fit.copies()), fit.starts());
-      return new Room(room, room, Optional.empty());
-    }
     if (copies.keepsClients()) {
       return one(
           Optional.of(
@@ -36,7 +31,7 @@ public record Room(int copies, int starts, Optional<String> limit) {
       return new Room(
           chosen.getAsInt(), Runtime.getRuntime().availableProcessors(), Optional.empty());
     }
-    RealStack.Fit fit = copies.fit(/* isStarting= */ false);
+    RealStack.Fit fit = copies.fit();
     return fit.obstacle().isPresent()
         ? one(fit.obstacle())
         : new Room(fit.copies(), fit.starts(), Optional.empty());

@@ -9,7 +9,6 @@ import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.walk.WalkStep;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +22,6 @@ public final class TableMachine {
   /** A further copy shares the machine, and so gets this many times as long as the first. */
   private static final int SLOWER_START = 4;
 
-  private static final long SLOW_START_NANOS = 5_000_000_000L;
-
-  /** A first copy with less time to start is not slowed down by others. */
-  private static final long LEAST_HALF_NANOS = 60_000_000_000L;
-
   /** What holds from one beginning of the table to the next. */
   private final class Beginning {
     final Dispatcher dispatcher;
@@ -39,17 +33,15 @@ public final class TableMachine {
     Optional<Baseline> baseline = Optional.empty();
     Optional<Unfit> unfit = Optional.empty();
 
-    /** How long the set-up and the tests of the first copy took to pass. */
-    long firstStartNanos;
-
     /** How long the latest copy took from its launch until its tests passed. */
     long lastLaunchNanos;
 
     /** Whether the first copy waits to hear if it is to stay without faults beside others. */
     boolean isMeasuring;
 
-    boolean isStartSlow;
-    boolean isStartOverdue;
+    /** Whether the first copy has been stopped for its data. */
+    boolean hasGivenData;
+
     boolean hasFlaked;
 
     Beginning(Optional<String> proof, WalkStep.WatchSuite firstControl) {
@@ -67,10 +59,11 @@ public final class TableMachine {
   private record Unfit(RecoveryResult result, boolean hasStarted, boolean wasAmongCopies) {}
 
   private final TablePlan plan;
-  private final RealStack.Copies copies;
+
   private final TablePlanner planner;
   private final CallQueue calls;
   private final Remedies remedies;
+  private final DataReuse data = new DataReuse(this::give);
   private final TableResults results;
   private final long startNanos;
   private final List<Command> commands = new ArrayList<>();
@@ -78,6 +71,10 @@ public final class TableMachine {
   private Beginning present;
   private long now;
   private long runNanos;
+
+  /** How long the set-up and the tests of a first copy took to pass. */
+  private long firstStartNanos;
+
   private boolean takesTurns;
   private boolean isStopped;
   private boolean isFinished;
@@ -86,7 +83,7 @@ public final class TableMachine {
   public TableMachine(TablePlan plan, Setup setup, RealStack.Copies copies, long now) {
     this.plan = plan;
     this.setup = setup;
-    this.copies = copies;
+
     this.now = now;
     startNanos = now;
     planner = new TablePlanner(plan.recoveryLimit(), this::give);
@@ -154,7 +151,9 @@ public final class TableMachine {
       present.turns.remove(removed.copy(), now);
       dispatcher().removed(removed.copy());
     } else if (event instanceof Event.Measured measured) {
-      use(measured);
+      use(measured.room());
+    } else if (event instanceof Event.Kept kept) {
+      taken(kept.outcome());
     } else if (event instanceof Event.Stop) {
       isStopped = true;
       dispatcher().stop();
@@ -172,6 +171,9 @@ public final class TableMachine {
     } else if (news instanceof CopyEvent.Suspected suspected) {
       copy.trial().ifPresent(trial -> planner.suspect(trial, suspected.evidence()));
       give(new Command.Save());
+      return true;
+    } else if (news instanceof CopyEvent.Explained explained) {
+      copy.trial().ifPresent(trial -> planner.explain(trial, explained.likely()));
       return true;
     } else if (news instanceof CopyEvent.FoundStuck stuck) {
       copy.trial().ifPresent(trial -> planner.foundStuck(trial, stuck.service()));
@@ -195,6 +197,8 @@ public final class TableMachine {
 
   /** Hands out jobs, launches and ends copies, and begins again or finishes once none is left. */
   private void advance() {
+    planner.showFindings();
+    dispatcher().setTimes(now - startNanos, Math.max(firstStartNanos, present.lastLaunchNanos));
     if (dispatcher().hasBegunFault()
         && plan.timeLimit().filter(limit -> now - startNanos >= limit.toNanos()).isPresent()) {
       planner.takeNoMore();
@@ -202,7 +206,7 @@ public final class TableMachine {
     }
     for (Copy copy : dispatcher().copies()) {
       Optional<Job> job =
-          copy.awaitsJob && (copy.isFresh() || !present.isMeasuring)
+          copy.awaitsJob && !data.isTaking() && (copy.isFresh() || !present.isMeasuring)
               ? dispatcher().next(copy)
               : Optional.empty();
       if (job.isPresent()) {
@@ -212,10 +216,14 @@ public final class TableMachine {
       }
     }
     for (Optional<Copy> next = addCopy(); next.isPresent(); next = addCopy()) {
-      if (present.baseline.isEmpty() && !next.get().isFurther) {
-        present.turns.reserveFor(next.get());
-      }
-      give(new Command.Launch(next.get(), setup, results.faults(), next.get().trial()));
+      next.get().hasKeptData = data.isInUse() && !next.get().isOfFirstStart();
+      give(
+          new Command.Launch(
+              next.get(),
+              setup,
+              results.faults(),
+              next.get().trial(),
+              data.freshBaseline().or(() -> present.baseline)));
     }
     dispatcher().copies().forEach(this::keepInformed);
     if (dispatcher().isOver()) {
@@ -240,11 +248,10 @@ public final class TableMachine {
   }
 
   private void keepInformed(Copy copy) {
-    Command.Hints hints =
-        new Command.Hints(copy, present.baseline, copy.trial().flatMap(planner::knownStuck));
-    if (!hints.equals(copy.hints)) {
-      copy.hints = hints;
-      give(hints);
+    Optional<String> stuck = copy.trial().flatMap(planner::knownStuck);
+    if (!stuck.equals(copy.knownStuck)) {
+      copy.knownStuck = stuck;
+      give(new Command.Hint(copy, stuck));
     }
     if (copy.state() == Copy.State.ENDING && !copy.isToldToEnd) {
       copy.isToldToEnd = true;
@@ -254,26 +261,20 @@ public final class TableMachine {
 
   private void beginAgainOrFinish() {
     Optional<Unfit> unfit = present.unfit;
-    Optional<Remedies.Remedy> remedy =
-        unfit
-            .filter(any -> !isStopped)
-            .flatMap(
-                why ->
-                    remedies.find(
-                        setup,
-                        why.result(),
-                        results.milderTraffic(),
-                        why.wasAmongCopies(),
-                        dispatcher().hasBegunFault()));
+    Optional<Remedies.Remedy> remedy = isStopped ? Optional.empty() : remedy();
     if (remedy.isEmpty()) {
       unfit.ifPresent(why -> results.endUnfit(why.result(), why.hasStarted()));
+      results.countAll();
       isFinished = true;
       give(new Command.Finish());
       return;
     }
     setup = remedy.get().setup();
     // Tests that pass while their stack is down may have reached another copy all along.
-    planner.beginAgain(/* keepsPasses= */ unfit.get().result().outcome() != Outcome.CANNOT_FAIL);
+    planner.beginAgain(
+        /* keepsPasses= */ unfit
+            .filter(why -> why.result().outcome() == Outcome.CANNOT_FAIL)
+            .isEmpty());
     results.plan(setup.stack());
     Optional<String> proof = remedy.get().proof();
     present =
@@ -284,39 +285,66 @@ public final class TableMachine {
     advance();
   }
 
+  /** Returns how the table begins again, if it has not ended by itself and a change may help. */
+  private Optional<Remedies.Remedy> remedy() {
+    Optional<Remedies.Remedy> same = Optional.of(new Remedies.Remedy(setup, Optional.empty()));
+    if (present.unfit.isEmpty()) {
+      return same.filter(any -> present.hasGivenData);
+    }
+    Unfit why = present.unfit.get();
+    boolean hadKeptData = data.giveUp();
+    if (hadKeptData
+        && !dispatcher().hasBegunFault()
+        && why.result().otherCause() != OtherCause.TRAFFIC) {
+      return same;
+    }
+    return remedies.find(
+        setup,
+        why.result(),
+        results.milderTraffic(),
+        why.wasAmongCopies(),
+        dispatcher().hasBegunFault());
+  }
+
   private void started(Copy copy, Baseline own) {
     if (!copy.isOfFirstStart()) {
       present.lastLaunchNanos = now - copy.launchNanos;
     }
     if (present.baseline.isEmpty() && !copy.isFurther) {
       present.baseline = Optional.of(own);
-      present.firstStartNanos = now - copy.sinceNanos;
+      firstStartNanos = Math.max(firstStartNanos, now - copy.sinceNanos);
       planner.controls().started(own);
       results.started(own, setup);
       if (present.proof.isEmpty()) {
+        data.started(setup.stack(), own, present.lastLaunchNanos);
         measure();
       }
     }
   }
 
   private void measure() {
-    present.isMeasuring = true;
-    give(new Command.Measure(setup, /* isOfStart= */ false));
+    if (!data.isTaking()) {
+      present.isMeasuring = true;
+      give(new Command.Measure(setup));
+    }
   }
 
-  private void use(Event.Measured measured) {
-    Room room = measured.room();
-    if (dispatcher().isStopped() || measured.isOfStart() != present.baseline.isEmpty()) {
-      return;
+  private void taken(RealStack.Keeping outcome) {
+    data.taken(outcome);
+    if (outcome == RealStack.Keeping.NOT_WORTH_IT) {
+      measure();
+    } else {
+      present.hasGivenData = true;
+      dispatcher().stop();
     }
-    if (!measured.isOfStart() || !present.isStartOverdue) {
+  }
+
+  private void use(Room room) {
+    if (!dispatcher().isStopped()) {
       dispatcher().setCapacity(room.copies(), room.starts());
-    }
-    if (!measured.isOfStart()) {
       present.isMeasuring = false;
-      present.turns.open();
       room.limit().ifPresent(results::note);
-      give(new Command.Say(estimate(present.baseline.get()).words()));
+      give(new Command.Say(estimate(present.baseline.orElseThrow()).words()));
     }
   }
 
@@ -335,10 +363,7 @@ public final class TableMachine {
     return needsControl;
   }
 
-  /**
-   * Further copies start while the first is slow to. They run nothing on the host before it has
-   * started, and leave it the machine for the second half of its time.
-   */
+  /** Tests that fit only the first copy would otherwise be tried until the set-up limit. */
   private boolean observedAtStart(Copy copy, Observation run) {
     copy.sinceNanos =
         copy.hasRunTests
@@ -346,25 +371,16 @@ public final class TableMachine {
             : now - run.endedNanos() + run.beganNanos();
     copy.hasRunTests = true;
     long failingNanos = run.isGood() ? 0 : now - copy.sinceNanos;
-    long half = plan.startLimit().toNanos() / 2;
-    if (present.baseline.isPresent()) {
-      // Tests that fit only the first copy would otherwise be tried until the set-up limit.
-      if (copy.isFurther
-          && failingNanos > Baseline.SLACK.toNanos() + SLOWER_START * present.firstStartNanos) {
-        doWithout(
-            copy,
-            "its tests keep failing, perhaps because they keep state on this machine that belongs to the first copy: "
-                + run.problem()
-                + ".");
-      }
-    } else if (!copy.isFurther && half >= LEAST_HALF_NANOS && present.proof.isEmpty()) {
-      if (failingNanos > half) {
-        present.isStartOverdue = true;
-        dispatcher().setCapacity(1, 1);
-      } else if (failingNanos > SLOW_START_NANOS && !present.isStartSlow) {
-        present.isStartSlow = true;
-        give(new Command.Measure(setup, /* isOfStart= */ true));
-      }
+    if (copy.hasKeptData && data.isOverdue(failingNanos)) {
+      failedToStart(copy, RecoveryResult.of(Outcome.UNUSABLE_TESTS, run.problem() + "."));
+    } else if (copy.isFurther
+        && !copy.hasKeptData
+        && failingNanos > Baseline.SLACK.toNanos() + SLOWER_START * firstStartNanos) {
+      doWithout(
+          copy,
+          "its tests keep failing, perhaps because they keep state on this machine that belongs to the first copy: "
+              + run.problem()
+              + ".");
     }
     return !run.isGood();
   }
@@ -378,6 +394,9 @@ public final class TableMachine {
     } else if (why.otherCause() == OtherCause.FLAKY_TESTS && !present.hasFlaked) {
       present.hasFlaked = true;
       planner.controls().wantSteadyRuns();
+      copy.end();
+    } else if (copy.hasKeptData) {
+      data.giveUp();
       copy.end();
     } else {
       doWithout(copy, why.words());
@@ -439,13 +458,20 @@ public final class TableMachine {
     return new TimeLeft(planner, calls, dispatcher(), first, takesTurns, now);
   }
 
-  /** Estimates how long the search still takes, once its tests have passed. */
-  public Optional<Duration> timeLeft() {
-    return present.baseline.map(first -> estimate(first).ofAll());
+  /** Says how far the search is. */
+  public TableProgress progress() {
+    return new TableProgress(
+        status(),
+        present.baseline.map(first -> estimate(first).ofAll()),
+        dispatcher().copies().stream()
+            .flatMap(each -> each.trial().stream())
+            .flatMap(trial -> trial.question().fault().cell().stream())
+            .map(cell -> new TableProgress.Running(cell.service().name(), cell.fault().words()))
+            .collect(Collectors.toSet()),
+        planner.pendingFindings());
   }
 
-  /** Says what the copies are doing. */
-  public String status() {
+  private String status() {
     List<Copy> all = dispatcher().copies();
     List<String> names =
         all.stream()

@@ -22,9 +22,6 @@ public interface TablePlan {
 
   Duration recoveryLimit();
 
-  /** Returns the time in which the tests must pass on a fresh copy. */
-  Duration startLimit();
-
   /** Returns the time after which no further question begins, if the user has set one. */
   Optional<Duration> timeLimit();
 }

@@ -6,14 +6,13 @@ import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.table.Job.Kind;
+import dev.ordeal.report.search.Diagnosis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,7 +30,7 @@ final class TablePlanner {
   /** The service that was stuck after a fault, by the target of that fault. */
   private final Map<String, String> stuck = new HashMap<>();
 
-  private final Set<String> toldFindings = new HashSet<>();
+  private final Findings findings;
   private Controls controls = new Controls();
   private Optional<String> leftovers = Optional.empty();
   private boolean takesCells = true;
@@ -40,6 +39,7 @@ final class TablePlanner {
   TablePlanner(Duration limit, Consumer<Command> output) {
     this.limit = limit;
     this.output = output;
+    findings = new Findings(output);
   }
 
   Duration limit() {
@@ -124,6 +124,11 @@ final class TablePlanner {
     return earlier.stream().filter(other -> other.answer().isEmpty()).count() < 2
         && earlier.stream().noneMatch(Question::hadNoEffect)
         && !isInDoubt(cell);
+  }
+
+  /** Returns whether the cell of a question needs no further trial. */
+  boolean isCellComplete(Question question) {
+    return !question.isFirstStart() || Stream.concat(open(), waiting()).noneMatch(question::isLike);
   }
 
   Stream<Question> open() {
@@ -249,10 +254,28 @@ final class TablePlanner {
   /** Hears that a trial is slow to recover, with a sentence and further lines of evidence. */
   void suspect(Job.Trial trial, List<String> evidence) {
     Question question = trial.question();
-    // A first look soon ends, and says more then.
+    // A first look at a call is brief, and often wrong.
     if (question.suspect(trial.kind(), String.join(" ", evidence)) && !question.isCall()) {
-      say("suspected: %s: %s".formatted(question.fault().name(), String.join("\n  ", evidence)));
+      findings.suspected(question, evidence, alike(question).toList());
     }
+  }
+
+  /** Hears how a trial describes the failure that it is likely to end with. */
+  void explain(Job.Trial trial, Diagnosis likely) {
+    if (trial.kind() != Kind.AFTER_EARLIER || trial.isOfCalls()) {
+      trial.question().explain(likely);
+    }
+  }
+
+  /** Shows the open failures that are understood by now. */
+  void showFindings() {
+    open()
+        .filter(each -> each.likelyDiagnosis().isPresent())
+        .forEach(each -> findings.explainIfRepeated(each, alike(each).toList()));
+  }
+
+  List<Diagnosis> pendingFindings() {
+    return findings.pending(open());
   }
 
   /** Hears how a job has ended. */
@@ -265,21 +288,14 @@ final class TablePlanner {
       }
       report
           .finding()
-          .filter(
-              found ->
-                  question.isCall()
-                      && report.outcome().isFailure()
-                      && toldFindings.add(found.group()))
-          .ifPresent(
-              found ->
-                  say(
-                      "suspected: "
-                          + found.title()
-                          + "\n"
-                          + found.text().indent(2).stripTrailing()));
+          .filter(any -> report.outcome().isFailure() && !report.isUnsteady())
+          .ifPresent(found -> explain(trial, found));
       question.add(trial.kind(), report);
       if (trial.kind() == Kind.AFTER_EARLIER) {
-        question.failedEarlier(report).ifPresent(earlier -> earlier.reopen(report));
+        question
+            .failedEarlier(report)
+            .filter(earlier -> earlier.isSettledAs(Outcome::isPass))
+            .ifPresent(earlier -> earlier.reopen(report));
       }
     }
   }
@@ -331,12 +347,7 @@ final class TablePlanner {
 
   private void settle(Question question, Question.Answer answer) {
     question.settle(answer);
-    RecoveryResult result = answer.result();
-    if (question.evidence().isPresent() && result.outcome().isPass()) {
-      say("no longer suspected: %s: %s".formatted(question.fault().name(), result.words()));
-    } else if (result.outcome().isFailure() && answer.trial().provesFailure()) {
-      say("confirmed: %s: %s".formatted(question.fault().name(), result.words()));
-    }
+    findings.settled(question);
     output.accept(new Command.Settle(question));
   }
 

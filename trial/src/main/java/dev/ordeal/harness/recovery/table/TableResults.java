@@ -33,6 +33,7 @@ public final class TableResults {
   private final RealStack.Copies copies;
   private final Consumer<Command> output;
   private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<String> said = new HashSet<>();
 
   /** What the copies have said of their traffic since the table began, and the notes on that. */
   private final List<TrafficNote> traffic = new ArrayList<>();
@@ -66,7 +67,7 @@ public final class TableResults {
     trials = table;
     planner.plan(table, order);
     tally = new RecoveryTally(table, /* isReal= */ true);
-    settled().forEach(this::count);
+    settled().filter(this::counts).forEach(this::count);
   }
 
   /** Returns the steps of all faults that a copy may get while it runs. */
@@ -78,7 +79,14 @@ public final class TableResults {
 
   void note(String words) {
     notes.add(words);
-    output.accept(new Command.Say("note: " + words));
+    say(words);
+  }
+
+  /** A table that begins again says only what has changed. */
+  private void say(String note) {
+    if (said.add(note)) {
+      output.accept(new Command.Say("note: " + note));
+    }
   }
 
   private void noteOfTraffic(String words) {
@@ -115,8 +123,16 @@ public final class TableResults {
                 .flatMap(TestSuite::items)
                 .map(any -> ", beside many runs of your write command")
                 .orElse("");
-    noteOfTraffic(new EgressNotes(copies.egress()).beforeFaults(setup.traffic(), runs));
-    copies.leftBehind().forEach(each -> output.accept(new Command.Say("note: " + each)));
+    EgressNotes egress = new EgressNotes(copies.egress());
+    String wayOut = egress.beforeFaults(setup.traffic(), runs);
+    if (egress.isUsual()) {
+      trafficNotes.add(wayOut);
+      notes.add(wayOut);
+      output.accept(new Command.UsualNote(wayOut));
+    } else {
+      noteOfTraffic(wayOut);
+    }
+    copies.leftBehind().forEach(this::say);
   }
 
   private void leaveOutFirstStarts(Destination call) {
@@ -138,7 +154,22 @@ public final class TableResults {
     if (result.outcome().isUnfit()) {
       notes.add(question.fault().name() + " has no verdict. " + result.words());
     }
-    count(question).map(Command.Fill::new).ifPresent(output);
+    planner
+        .alike(question)
+        .filter(each -> each.equals(question) || each.isFirstStart())
+        .filter(each -> each.answer().isPresent() && counts(each))
+        .forEach(each -> count(each).map(Command.Fill::new).ifPresent(output));
+  }
+
+  /** A first start has a trial for each moment, and is not called ok before the last. */
+  private boolean counts(Question settled) {
+    return !settled.isSettledAs(Outcome::isPass) || planner.isCellComplete(settled);
+  }
+
+  /** Counts the first starts whose further moments the search has not come to. */
+  void countAll() {
+    planner.takeNoMore();
+    settled().filter(this::counts).forEach(this::count);
   }
 
   private Optional<RecoveryCell> count(Question question) {

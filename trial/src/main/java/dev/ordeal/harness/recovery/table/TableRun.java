@@ -95,8 +95,9 @@ public final class TableRun {
       works.put(launch.copy(), work);
       place.inThread(() -> runCopy(work));
     } else if (command instanceof Command.Measure asked) {
-      Copy first = works.keySet().iterator().next();
-      place.inThread(() -> measure(asked, first));
+      askFirstCopy(() -> new Event.Measured(Room.measure(asked, place.copies())));
+    } else if (command instanceof Command.KeepData) {
+      askFirstCopy(() -> new Event.Kept(place.copies().keepData()));
     } else if (command instanceof Command.WakeAt wake) {
       loop.schedule(wake.nanos(), () -> hear(new Event.TurnDue()));
     } else if (command instanceof Command.Finish) {
@@ -134,14 +135,22 @@ public final class TableRun {
     }
   }
 
-  /** The first copy may end meanwhile, and its size then matters no more. */
-  private void measure(Command.Measure asked, Copy first) {
-    try {
-      Event measured = new Event.Measured(Room.measure(asked, place.copies()), asked.isOfStart());
-      whileRuns(first, () -> hear(measured));
-    } catch (IOException | RuntimeException e) {
-      whileRuns(first, () -> fail(e));
-    }
+  private interface SlowAnswer {
+    Event get() throws IOException;
+  }
+
+  /** The first copy may end meanwhile, and the answer then matters no more. */
+  private void askFirstCopy(SlowAnswer answer) {
+    Copy first = works.keySet().iterator().next();
+    place.inThread(
+        () -> {
+          try {
+            Event event = answer.get();
+            whileRuns(first, () -> hear(event));
+          } catch (IOException | RuntimeException e) {
+            whileRuns(first, () -> fail(e));
+          }
+        });
   }
 
   private void whileRuns(Copy copy, Runnable task) {

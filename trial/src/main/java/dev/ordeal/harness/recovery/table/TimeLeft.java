@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 
 /**
  * Estimates how long a search still takes, from the trials that run and those that are expected.
@@ -26,8 +27,25 @@ record TimeLeft(
     Baseline baseline,
     boolean takesTurns,
     long now) {
-  Duration ofAll() {
-    return Collections.max(List.of(ofCells(dispatcher.capacity() - 1), calls.timeLeft(baseline)));
+  /**
+   * Returns a range, since a suspicion may end with the next run of the tests, or need a repeat, a
+   * long wait and restarts.
+   */
+  TableProgress.Range ofAll() {
+    int workers = Math.max(1, dispatcher.capacity() - 1);
+    Duration ofCells = ofCells(workers);
+    Duration ofCalls = calls.timeLeft(baseline);
+    Duration likely = Collections.max(List.of(ofCells, ofCalls));
+    long doubts =
+        Stream.concat(planner.open(), planner.waiting()).filter(planner::isInDoubt).count();
+    Duration ofDoubt =
+        Patience.FULL.of(planner.limit(), baseline).plus(baseline.watchLength().multipliedBy(4));
+    return new TableProgress.Range(
+        likely.dividedBy(doubts > 0 ? 4 : 2),
+        ofCells
+            .plus(ofCalls)
+            .multipliedBy(2)
+            .plus(ofDoubt.multipliedBy(doubts == 0 ? 0 : 1 + 2 * doubts / (workers + 1))));
   }
 
   /** Gives each expected trial to the one of these many copies that is free first. */

@@ -25,19 +25,10 @@ final class Turns {
 
   private final List<Request> queue = new ArrayList<>();
   private Optional<Copy> holder = Optional.empty();
-  private Optional<Copy> reserved = Optional.empty();
+
   private long freeSinceNanos;
   private boolean isWakeUpTaken;
   private Urgency lastGranted = Urgency.USUAL;
-
-  /** Gives turns only to this copy, until they are {@link #open}. */
-  void reserveFor(Copy copy) {
-    reserved = Optional.of(copy);
-  }
-
-  void open() {
-    reserved = Optional.empty();
-  }
 
   void request(Copy copy, Urgency urgency, Runnable then, long nowNanos) {
     queue.add(new Request(copy, urgency, nowNanos, then));
@@ -75,7 +66,6 @@ final class Turns {
     }
     queue.removeIf(request -> request.copy().state() == Copy.State.ENDING);
     queue.stream()
-        .filter(request -> reserved.stream().allMatch(request.copy()::equals))
         .min(Comparator.comparing(request -> request.urgencyAt(nowNanos)))
         .filter(
             request ->

@@ -59,16 +59,4 @@ class TurnsTests {
 
     assertThat(granted).endsWith(cell);
   }
-
-  @Test
-  void further_copies_get_no_turn_until_the_first_has_started() {
-    turns.reserveFor(new Copy(false, 0));
-    Copy further = ask(Urgency.HIGH, 0);
-    assertThat(granted).isEmpty();
-
-    turns.open();
-    turns.grant(SECOND);
-
-    assertThat(granted).containsExactly(further);
-  }
 }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
 
@@ -190,11 +191,12 @@ public final class ComposeServices {
           .borrow(containers, Optional.empty(), List.of());
     }
     OwnProject own = OwnProject.next(engine.client());
-    stackCopy.ifPresent(launch -> launch.copies().add(own));
+
     Optional<CommandContainers> commands = Optional.empty();
     try {
       HelperContainers helpers =
           new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
+      stackCopy.ifPresent(launch -> launch.copies().add(own, helpers));
       if (runsCommands) {
         commands =
             Optional.of(
@@ -326,16 +328,20 @@ public final class ComposeServices {
     if (commands.isPresent()) {
       commands.get().prepare(compose, config, engine);
     }
-    compose.up(
-        engine,
-        own.name(),
-        config,
-        onlyCreates(),
-        line -> progress.at("starting " + compose, line));
+    Consumer<String> lines = line -> progress.at("starting " + compose, line);
+    Optional<KeptData> kept = stackCopy.flatMap(StackCopies.Launch::keptData);
+    if (kept.isPresent()) {
+      compose.up(engine, own.name(), config, /* onlyCreates= */ true, lines);
+      kept.get().fill(own, helpers);
+    }
+    compose.up(engine, own.name(), config, onlyCreates(), lines);
     if (guard.isPresent()) {
       guard.get().check();
     }
-    return Stream.of(compose.notes(), copies.note().stream().toList(), inactive.notes())
+    List<String> ofKept =
+        kept.map(any -> "the trial began from the data of the search's first copy").stream()
+            .toList();
+    return Stream.of(compose.notes(), copies.note().stream().toList(), ofKept, inactive.notes())
         .flatMap(List::stream)
         .toList();
   }

@@ -59,6 +59,11 @@ final class DataCopies {
     this.progress = progress;
   }
 
+  /** Returns how the names of a project's copies begin. */
+  static String prefix(OwnProject project) {
+    return project.name() + "-copy-";
+  }
+
   /** Returns where the engine has a copy of a file or folder; an empty folder if it is missing. */
   Path ofPath(String path) throws EnvironmentException {
     try {
@@ -84,7 +89,7 @@ final class DataCopies {
 
   private Path copy(String name, Optional<Mount> source) throws EnvironmentException {
     progress.at("copying data for the trial", name);
-    String volume = project.name() + "-copy-" + count++;
+    String volume = prefix(project) + count++;
     String folder =
         project
             .client()

@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.stack.Stack;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,8 +28,8 @@ public abstract class StackCopies implements RealStack.Copies {
 
   private static final double SHARE_OF_CORES = 0.67;
 
-  /** How many times larger a stack may still become while it starts. */
-  private static final int GROWTH = 4;
+  /** A start that has used less processor time has mostly waited, and would do so again. */
+  private static final Duration COSTLY_START = Duration.ofSeconds(5);
 
   private boolean isAlone;
   private boolean lacksNames;
@@ -36,7 +37,10 @@ public abstract class StackCopies implements RealStack.Copies {
   private Optional<String> obstacle = Optional.empty();
   private volatile List<String> replacedNetworks = List.of();
   private Optional<HostPorts> ports = Optional.empty();
-  private final List<OwnProject> launched = new CopyOnWriteArrayList<>();
+  private final List<Launched> launched = new CopyOnWriteArrayList<>();
+  private final KeptData kept = new KeptData();
+
+  private record Launched(OwnProject project, HelperContainers helpers) {}
 
   /** Prepares for copies that run beside each other, or each alone. */
   protected StackCopies(boolean isAlone) {
@@ -44,7 +48,11 @@ public abstract class StackCopies implements RealStack.Copies {
   }
 
   /** How one more copy is launched. */
-  public record Launch(StackCopies copies, boolean onlyCreates) {
+  public record Launch(StackCopies copies, boolean onlyCreates, boolean hasKeptData) {
+    Optional<KeptData> keptData() {
+      return Optional.of(copies.kept).filter(any -> hasKeptData);
+    }
+
     EgressGuard guard(OwnProject project) {
       return new EgressGuard(project, new Egress(copies.egress, System::nanoTime, !onlyCreates));
     }
@@ -93,8 +101,8 @@ public abstract class StackCopies implements RealStack.Copies {
     return isAlone;
   }
 
-  void add(OwnProject copy) {
-    launched.add(copy);
+  void add(OwnProject copy, HelperContainers helpers) {
+    launched.add(new Launched(copy, helpers));
   }
 
   /** Holds the stack's ports unless an earlier copy has, and refuses if one is in use. */
@@ -116,10 +124,22 @@ public abstract class StackCopies implements RealStack.Copies {
   }
 
   @Override
-  public RealStack.Fit fit(boolean isStarting) throws IOException {
-    StackSize size = size();
-    // A start also waits for its disk and its timers, so two fit on each core.
-    int starts = (isStarting ? 2 : 1) * size.engineCores();
+  public RealStack.Keeping keepData() throws IOException {
+    Launched first = oldest();
+    if (obstacle().isPresent()
+        || !KeptData.hasAny(first.project())
+        || StackSize.of(first.project()).work().compareTo(COSTLY_START) < 0) {
+      return RealStack.Keeping.NOT_WORTH_IT;
+    }
+    return kept.take(first.project(), first.helpers())
+        ? RealStack.Keeping.KEPT
+        : RealStack.Keeping.FAILED;
+  }
+
+  @Override
+  public RealStack.Fit fit() throws IOException {
+    StackSize size = StackSize.of(oldest().project());
+    int starts = size.engineCores();
     if (size.bytes() == 0) {
       return new RealStack.Fit(
           1,
@@ -128,8 +148,7 @@ public abstract class StackCopies implements RealStack.Copies {
     }
     double byMemory = 1 + SHARE_OF_MEMORY * size.freeBytes() / size.bytes();
     double byCores = SHARE_OF_CORES * size.engineCores() / size.cores();
-    int room =
-        (int) Math.min(MOST_COPIES, isStarting ? byMemory / GROWTH : Math.min(byMemory, byCores));
+    int room = (int) Math.min(MOST_COPIES, Math.min(byMemory, byCores));
     String words =
         String.format(
             Locale.ROOT,
@@ -142,16 +161,16 @@ public abstract class StackCopies implements RealStack.Copies {
         Math.max(1, room), starts, Optional.of(words).filter(any -> room <= 1));
   }
 
-  private StackSize size() throws IOException {
-    return StackSize.of(
-        launched.stream()
-            .filter(copy -> !copy.running().isEmpty())
-            .findFirst()
-            .orElse(launched.get(0)));
+  private Launched oldest() {
+    return launched.stream()
+        .filter(copy -> !copy.project().running().isEmpty())
+        .findFirst()
+        .orElse(launched.get(0));
   }
 
   @Override
   public synchronized void close() {
     ports.ifPresent(HostPorts::close);
+    kept.close();
   }
 }

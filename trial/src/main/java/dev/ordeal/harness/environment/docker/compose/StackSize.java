@@ -11,6 +11,8 @@ import com.github.dockerjava.api.model.Statistics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +26,9 @@ import java.util.concurrent.TimeUnit;
  *
  * @param bytes zero if the engine does not count memory
  * @param cores how many it keeps busy
+ * @param work the processor time of its containers so far, and the time that its jobs have run
  */
-public record StackSize(long bytes, double cores, long freeBytes, int engineCores) {
+public record StackSize(long bytes, double cores, Duration work, long freeBytes, int engineCores) {
   /** The engine sends a sample each second. This is as long as the pause between two test runs. */
   private static final int SAMPLES = 4;
 
@@ -53,16 +56,20 @@ public record StackSize(long bytes, double cores, long freeBytes, int engineCore
           .reduce(0L, Math::max);
     }
 
+    /** Returns the processor time so far, at each sample. */
+    List<Long> usage() {
+      return all.stream()
+          .flatMap(
+              each ->
+                  Optional.ofNullable(each.getCpuStats())
+                      .map(CpuStatsConfig::getCpuUsage)
+                      .map(CpuUsageConfig::getTotalUsage)
+                      .stream())
+          .toList();
+    }
+
     double cores() {
-      List<Long> nanos =
-          all.stream()
-              .flatMap(
-                  each ->
-                      Optional.ofNullable(each.getCpuStats())
-                          .map(CpuStatsConfig::getCpuUsage)
-                          .map(CpuUsageConfig::getTotalUsage)
-                          .stream())
-              .toList();
+      List<Long> nanos = usage();
       return nanos.size() < 2
           ? 0
           : Math.max(0, nanos.get(nanos.size() - 1) - nanos.get(0)) / 1e9 / (nanos.size() - 1);
@@ -87,8 +94,26 @@ public record StackSize(long bytes, double cores, long freeBytes, int engineCore
     return new StackSize(
         bytes,
         containers.stream().mapToDouble(Samples::cores).sum(),
+        timeOfJobs(copy)
+            .plusNanos(
+                containers.stream()
+                    .mapToLong(each -> each.usage().stream().reduce(0L, Math::max))
+                    .sum()),
         Math.min(engine.getMemTotal() - bytes, availableHere().orElse(Long.MAX_VALUE)),
         engine.getNCPU());
+  }
+
+  /** The engine forgets the processor time of a container that has exited. */
+  private static Duration timeOfJobs(OwnProject copy) {
+    return ProjectContainers.created(copy.client(), copy.name(), List.of()).stream()
+        .map(each -> each.getContainerInfo().getState())
+        .filter(state -> "exited".equals(state.getStatus()))
+        .map(
+            state ->
+                Duration.between(
+                    OffsetDateTime.parse(state.getStartedAt()),
+                    OffsetDateTime.parse(state.getFinishedAt())))
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   private static Optional<Long> availableHere() throws IOException {
