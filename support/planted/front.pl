@@ -5,9 +5,12 @@
 #   waits     answers 502, and has no time-out
 #   limits    answers 502, and refuses a note that is written too often, and all after it
 #   wary      does the same, but only for notes that are new after one has gone missing
+#   locked    answers 502, and leaves a lock in the store that refuses all further writes
 # These answer 502 as well, and differ in how they start or stop:
 #   slow      takes 200 ms, and exits at its stop signal      drains   takes as long, and finishes first
 #   locks     migrates under a lock that a kill leaves behind  unlocks  migrates in spite of that lock
+#   imports   computes for six seconds unless its volume has the result, and takes 25 s in all
+#   bound     does the same, and then works only in the container that has computed
 # A second argument makes it send mail to outside.pl:
 #   needs     for each write, which fails without it           later    two seconds after each write
 #   reads     for each read, which fails without it            fatal    as later, and exits if that fails
@@ -55,7 +58,9 @@ sub answer {
   $is_locked ||= ($variant eq 'limits' || $variant eq 'wary' && $method eq 'PUT' && !$old{$key}) && ++$writes{$key} > 20;
   return 503 if $connections == 0 || $is_locked;
   store('PUT', $_, (delete $later{$_})->[1]) for grep { $later{$_}[0] <= time } keys %later;
+  return 409 if $variant eq 'locked' && (store('GET', 'lock', ''))[1] eq 'taken';
   my @answer = store($method, $key, $value);
+  store('PUT', 'lock', 'taken') if $variant eq 'locked' && !@answer;
   $has_missed ||= @answer && $answer[0] == 404;
   return @answer if @answer;
   mail('errors') if $mails eq 'reports';
@@ -66,6 +71,13 @@ sub answer {
 }
 
 mail('packages') or die "fatal: cannot install\n" if $mails eq 'installs' || $mails eq 'again' && !mkdir '/started';
+
+if ($variant =~ /imports|bound/ && !-e '/schema/owner') {
+  1 while (times)[0] + (times)[1] < 6;
+  sleep 19;
+  system 'hostname >/schema/owner';
+}
+$is_locked = 1 if $variant eq 'bound' && `cat /schema/owner` ne `hostname`;
 
 if ($variant =~ /locks/) {
   my $lock;

@@ -64,6 +64,11 @@ class DockerCallsTests {
   }
 
   @Test
+  void a_lock_that_a_broken_call_leaves_in_the_store_is_a_failure() throws IOException {
+    assertEnds(search("locked", "--seeds=1"), 1, "FAILED  the stack does not recover", "got 409");
+  }
+
+  @Test
   void a_confirmed_write_that_is_lost_fails_and_none_of_the_traffic_is_stored() throws IOException {
     assertEnds(
         search("planted", "--seeds=2"),

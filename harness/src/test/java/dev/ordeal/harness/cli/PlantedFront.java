@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Searches {@code support/planted/calls.yml}, whose front has several bugs to choose from. */
@@ -65,6 +66,12 @@ final class PlantedFront {
    * @param others further lines below {@code services}
    */
   Result explore(String front, String others, Stream<String> options) throws IOException {
+    return explore(front, others, List.of(), options);
+  }
+
+  /** The same with further files. */
+  Result explore(String front, String others, List<Path> files, Stream<String> options)
+      throws IOException {
     Path more =
         Files.writeString(
             folder.resolve("more.yml"),
@@ -75,7 +82,11 @@ final class PlantedFront {
                 .formatted(front, port, PLANTED, others.indent(2)));
     return run(
         Stream.concat(
-                Stream.of("explore", "--compose=" + PLANTED.resolve("calls.yml") + "," + more),
+                Stream.of(
+                    "explore",
+                    Stream.concat(Stream.of(PLANTED.resolve("calls.yml"), more), files.stream())
+                        .map(Path::toString)
+                        .collect(Collectors.joining(",", "--compose=", ""))),
                 options)
             .toArray(String[]::new));
   }

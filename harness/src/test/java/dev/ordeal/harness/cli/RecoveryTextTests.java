@@ -2,13 +2,18 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.recovery.table.TableProgress;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +43,47 @@ class RecoveryTextTests {
             .hasSize(cell.state() == RecoveryCell.State.NOT_TRIED ? 0 : 1);
       }
     }
+  }
+
+  @Test
+  void a_wrapped_text_fits_and_keeps_its_words() {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int columns = 40; columns < 200; columns++) {
+      String text = random.ints(80, 1, 30).mapToObj("x"::repeat).collect(Collectors.joining(" "));
+      int most = columns;
+      String wrapped = Layout.ofCopies(new Terminal(true, columns, false)).sentences(text);
+      assertThat(wrapped.lines()).allMatch(line -> line.length() <= most);
+      assertThat(Result.unwrapped(wrapped)).isEqualTo(text);
+    }
+  }
+
+  @Test
+  void a_terminal_marks_the_running_cells_and_has_the_findings_below() {
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text);
+    try (ExploreLine line =
+        new ExploreLine(new LiveLine(out, new Terminal(true, 60, false)), out, false)) {
+      line.table(
+          new RecoveryTable(
+              List.of(
+                  new RecoveryCell("db", "kill", RecoveryCell.State.SUSPECTED, 0, ""),
+                  new RecoveryCell("db", "outage", RecoveryCell.State.NOT_TRIED, 0, ""),
+                  new RecoveryCell("db", "pause", RecoveryCell.State.NOT_TRIED, 0, ""))));
+      line.copiesAt(
+          new TableProgress(
+              "trying db, outage",
+              Optional.of(new TableProgress.Range(Duration.ofSeconds(130), Duration.ofMinutes(9))),
+              Set.of(new TableProgress.Running("db", "outage")),
+              List.of(
+                  new Diagnosis(
+                      "api does not recover", "", List.of(), Diagnosis.Symptom.NEEDS_A_RESTART))));
+      line.draw();
+    }
+    assertThat(text.toString())
+        .containsSubsequence(
+            "db       suspected  running  .\n",
+            "SUSPECTED  api does not recover\n",
+            "0 of 3 cells, 2 to 9 min left: trying db, outage");
   }
 
   @Test
