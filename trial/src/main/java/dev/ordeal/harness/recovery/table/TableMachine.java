@@ -118,7 +118,7 @@ public final class TableMachine {
     }
   }
 
-  /** Hears an event that happens at this time, and returns what is to be done. */
+  /** Takes an event and its time, and returns the commands that follow from it. */
   public List<Command> on(Event event, long nanos) {
     if (plan.timeLimit().isEmpty() && dispatcher().takesFirstLooks()) {
       calls.spend(nanos - now);

@@ -169,7 +169,7 @@ final class TablePlanner {
                     : Stream.empty());
   }
 
-  /** A repeat waits while that of a question like it may make it needless. */
+  /** A repeat waits for the repeat of a similar question, whose result may settle both. */
   private boolean awaitsOther(Question question, Kind kind) {
     if (kind == Kind.ALONE) {
       List<Question> same = open().filter(question::failsLike).toList();

@@ -39,6 +39,7 @@ public final class TableResults {
   private final List<TrafficNote> traffic = new ArrayList<>();
 
   private final Set<String> trafficNotes = new HashSet<>();
+  private Optional<TrafficNote> saidTraffic = Optional.empty();
   private RecoveryTrials trials = new RecoveryTrials(List.of(), List.of(), List.of());
   private RecoveryTally tally = new RecoveryTally(trials, /* isReal= */ true);
 
@@ -97,6 +98,16 @@ public final class TableResults {
   /** Each copy measures its own traffic, and the first speaks for all unless another has none. */
   void sends(TrafficNote begun) {
     if (traffic.stream().noneMatch(each -> each.hasRequests() == begun.hasRequests())) {
+      if (saidTraffic
+          .filter(
+              before ->
+                  before.hasRequests()
+                      && before.fallback().equals(begun.fallback())
+                      && begun.hasRequests())
+          .isPresent()) {
+        said.add(begun.words()); // Only its measured rate is new.
+      }
+      saidTraffic = Optional.of(begun);
       noteOfTraffic(begun.words());
     }
     traffic.add(begun);

@@ -96,8 +96,8 @@ class TrafficCheckTests {
         String service, int port, byte[] request, CallTaps.Observer observer) {
       String answer = answer(new String(request, ISO_8859_1).replaceAll("(?s) HTTP/.*", ""));
       byte[] bytes =
-          ("HTTP/1.1 %.3s OK\r\nContent-Length: %s\r\n\r\n%s"
-                  .formatted(answer, answer.length() - 4, answer.substring(4)))
+          "HTTP/1.1 %.3s OK\r\nContent-Length: %s\r\n\r\n%s"
+              .formatted(answer, answer.length() - 4, answer.substring(4))
               .getBytes(ISO_8859_1);
       for (long from = 0; from < bytes.length; from += piece) {
         observer.answered(
