@@ -30,6 +30,7 @@ import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import java.io.IOException;
@@ -123,7 +124,10 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
           scenarios = given;
           return this;
         };
-    return new RealSearch(plan, this, () -> time.now() > LONGEST.toNanos(), here).run();
+    // Pages would take nearly half of the time, so only the first stacks of each trait get theirs.
+    RealSearch.Pages pages =
+        stack.seed() < MadeUpStack.Trait.values().length ? SearchPage::write : page -> {};
+    return new RealSearch(plan, this, () -> time.now() > LONGEST.toNanos(), here, pages).run();
   }
 
   public Explorer.Bounds bounds() {

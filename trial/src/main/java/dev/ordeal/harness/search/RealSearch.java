@@ -63,6 +63,12 @@ final class RealSearch {
     Place open(Setup setup, CopyScenarios scenarios);
   }
 
+  /** Writes the record and the page of a search. */
+  interface Pages {
+    void write(SearchPage page) throws IOException;
+  }
+
+  private final Pages pages;
   private final SearchPlan plan;
   private final SearchProgress progress;
   private final BooleanSupplier interrupted;
@@ -91,11 +97,18 @@ final class RealSearch {
         plan,
         progress,
         interrupted,
-        (setup, scenarios) -> new RealPlace(scenarios, setup.stack().copies(setup.isAlone())));
+        (setup, scenarios) -> new RealPlace(scenarios, setup.stack().copies(setup.isAlone())),
+        SearchPage::write);
   }
 
-  RealSearch(SearchPlan plan, SearchProgress progress, BooleanSupplier interrupted, Places places)
+  RealSearch(
+      SearchPlan plan,
+      SearchProgress progress,
+      BooleanSupplier interrupted,
+      Places places,
+      Pages pages)
       throws IOException {
+    this.pages = pages;
     this.plan = plan;
     this.progress = progress;
     this.interrupted = interrupted;
@@ -336,7 +349,7 @@ final class RealSearch {
                 warnings.entries(),
                 results.whyNoCalls().orElse("")),
             directory);
-    page.write();
+    pages.write(page);
     progress.saved(page);
     isSaved = true;
     savedLeft = egress.left();

@@ -17,6 +17,7 @@ import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.RecoveryCell;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -169,6 +170,7 @@ public final class TableResults {
         .alike(question)
         .filter(each -> each.equals(question) || each.isFirstStart())
         .filter(each -> each.answer().isPresent() && counts(each))
+        .sorted(Comparator.comparing(each -> each.isSettledAs(Outcome::isPass)))
         .forEach(each -> count(each).map(Command.Fill::new).ifPresent(output));
   }
 
