@@ -62,11 +62,21 @@ public final class RealTimeLoop implements TrialLoop {
 
   @Override
   public void run() throws InterruptedException {
-    runUntil(() -> false);
+    runTasksUntil(() -> false);
   }
 
   @Override
-  public boolean runUntil(BooleanSupplier isDone) throws InterruptedException {
+  public boolean runUntil(BooleanSupplier isDone) {
+    try {
+      runTasksUntil(isDone);
+      return !stopped;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private void runTasksUntil(BooleanSupplier isDone) throws InterruptedException {
     while (!stopped && !isDone.getAsBoolean()) {
       if (!round.isEmpty()) {
         round.remove().run();
@@ -82,7 +92,6 @@ public final class RealTimeLoop implements TrialLoop {
         isTurnOfTimer = true;
       }
     }
-    return !stopped;
   }
 
   /**

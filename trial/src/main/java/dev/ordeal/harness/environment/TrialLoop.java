@@ -18,9 +18,10 @@ public interface TrialLoop extends Scheduler {
    * Runs further tasks from within a task, until a condition holds after one of them. That lets the
    * calling task wait without a thread of its own.
    *
-   * @return false if the loop was stopped first
+   * @return false if the loop was stopped first, or its thread interrupted. {@link #run} then hears
+   *     of that interrupt
    */
-  default boolean runUntil(BooleanSupplier isDone) throws InterruptedException {
+  default boolean runUntil(BooleanSupplier isDone) {
     throw new UnsupportedOperationException("a task of this loop cannot wait");
   }
 

@@ -175,12 +175,8 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
 
   @Override
   public void awaitTask(BooleanSupplier isDone) {
-    try {
-      if (!loop.runUntil(isDone)) {
-        throw new RunningCopy.Ended();
-      }
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
+    if (!loop.runUntil(isDone)) {
+      throw new RunningCopy.Ended();
     }
   }
 

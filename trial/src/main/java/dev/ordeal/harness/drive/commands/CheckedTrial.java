@@ -178,14 +178,9 @@ final class CheckedTrial implements OwnTests, RunningCopy, RunningCopy.Faults, T
 
   @Override
   public void awaitTask(BooleanSupplier isDone) {
-    try {
-      if (trial.deployment().loop().runUntil(isDone)) {
-        return;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The outer loop hears of it next.
+    if (!trial.deployment().loop().runUntil(isDone)) {
+      throw new RunningCopy.Ended();
     }
-    throw new RunningCopy.Ended();
   }
 
   @Override

@@ -192,12 +192,12 @@ public final class Question {
     answer = Optional.empty();
   }
 
-  /** Opens it again, since its fault has failed in the trial of a later question. */
-  void reopen(Report failed) {
+  /** Opens it again, since its fault has failed in a later trial, which counts as this kind. */
+  void reopen(Kind kind, Report failed) {
     forget();
-    begun.add(Kind.SHARED);
-    reports.put(Kind.SHARED, failed);
-    suspect(Kind.SHARED, failed.result().words());
+    begun.add(kind);
+    reports.put(kind, failed);
+    suspect(kind, failed.result().words());
   }
 
   /** Notes that a trial fails or is slow to recover, and returns whether that is news. */

@@ -99,7 +99,7 @@ public final class SimulatedRounds {
         && result.otherCause() == OtherCause.LEFTOVERS
         && !cell.hasBegun(Kind.UNDISTURBED)
         && !cell.isFirstStart()) {
-      cell.reopen(report);
+      cell.reopen(Kind.ALONE, report);
     }
     planner.settle(/* hasControlCopy= */ false);
   }

@@ -295,7 +295,7 @@ final class TablePlanner {
         question
             .failedEarlier(report)
             .filter(earlier -> earlier.isSettledAs(Outcome::isPass))
-            .ifPresent(earlier -> earlier.reopen(report));
+            .ifPresent(earlier -> earlier.reopen(Kind.SHARED, report));
       }
     }
   }

@@ -80,7 +80,7 @@ class TrafficCheckTests {
         case "GET /items" -> "200 all " + items;
         case "GET /page" -> "200 " + page.stream().map(title -> "{title: " + title + "}").toList();
         case "POST /page/" -> {
-          page.add(0, "item" + id);
+          page.add(0, "item " + id);
           page.remove(3);
           yield "200 added";
         }
