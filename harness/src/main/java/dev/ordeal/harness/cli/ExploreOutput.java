@@ -158,22 +158,10 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   @Override
   public void understood(Diagnosis failure, boolean isConfirmed) {
-    printBlock(
+    List<String> lines =
         isConfirmed
             ? RecoveryText.failure(failure, List.of(), layout.terminal())
-            : RecoveryText.suspicion(failure, layout.terminal()));
-  }
-
-  @Override
-  public void warned(Diagnosis warning) {
-    if (layout.isOfCopies()) {
-      printBlock(RecoveryText.warning(warning, List.of(), layout.terminal()));
-    } else {
-      SearchProgress.super.warned(warning);
-    }
-  }
-
-  private void printBlock(List<String> lines) {
+            : RecoveryText.suspicion(failure, layout.terminal());
     print(String.join("\n", lines).stripLeading());
   }
 

@@ -61,11 +61,6 @@ public interface SearchProgress {
   /** Called once for each failure of a stack, as soon as it is understood. */
   default void understood(Diagnosis failure, boolean isConfirmed) {}
 
-  /** Called once for each warning. */
-  default void warned(Diagnosis warning) {
-    say("warning: " + warning.title() + "\n" + warning.text().indent(2).stripTrailing());
-  }
-
   /** Hears that a note of the page need not be printed, since nearly every search has it. */
   default void usualNote(String note) {}
 

@@ -50,7 +50,8 @@ final class WarningList {
         // A strict run fails by its first warning.
         Failure first = Failure.ofWarning(result.details().warnings().get(0));
         byGroup.put(warning.group(), entry(strict(scenario).expecting(first), failure, warning));
-        progress.warned(warning);
+        progress.say(
+            "warning: " + warning.title() + "\n" + warning.text().indent(2).stripTrailing());
       }
     }
   }
