@@ -235,8 +235,7 @@ final class RealSearch {
       progress.say(say.words());
     } else if (command instanceof Command.Show show) {
       progress.understood(show.diagnosis(), show.isConfirmed());
-    } else if (command instanceof Command.UsualNote note) {
-      progress.usualNote(note.words());
+
     } else if (command instanceof Command.Fill fill) {
       progress.filled(fill.cell());
     } else if (command instanceof Command.Settle settle) {

@@ -53,9 +53,6 @@ public sealed interface Command {
   /** Show a failure whole. Until it is confirmed, its long wait still runs. */
   record Show(Diagnosis diagnosis, boolean isConfirmed) implements Command {}
 
-  /** Put a note on the page alone, since nearly every search has it. */
-  record UsualNote(String words) implements Command {}
-
   /** Say something that the page must have too. */
   record Note(String words) implements Command {}
 

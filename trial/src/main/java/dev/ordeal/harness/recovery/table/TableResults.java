@@ -135,15 +135,7 @@ public final class TableResults {
                 .flatMap(TestSuite::items)
                 .map(any -> ", beside many runs of your write command")
                 .orElse("");
-    EgressNotes egress = new EgressNotes(copies.egress());
-    String wayOut = egress.beforeFaults(setup.traffic(), runs);
-    if (egress.isUsual()) {
-      trafficNotes.add(wayOut);
-      notes.add(wayOut);
-      output.accept(new Command.UsualNote(wayOut));
-    } else {
-      noteOfTraffic(wayOut);
-    }
+    noteOfTraffic(new EgressNotes(copies.egress()).beforeFaults(setup.traffic(), runs));
     copies.leftBehind().forEach(this::say);
   }
 
