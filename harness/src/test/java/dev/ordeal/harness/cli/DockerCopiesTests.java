@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -208,14 +208,14 @@ class DockerCopiesTests {
     String own = "ordeal-" + search.pid() + "-";
     Path record;
     try (BufferedReader output = search.inputReader(UTF_8)) {
-      // A broken call may be suspected before any cell.
-      assertThat(
-              output
-                  .lines()
-                  .dropWhile(line -> !line.startsWith("suspected: counter, "))
-                  .limit(2)
-                  .collect(Collectors.joining("\n")))
-          .containsIgnoringWhitespaces("no answer from the counter");
+      // Other cells may be suspected first, and a suspicion is wrapped over several lines.
+      Pattern suspicion = Pattern.compile("(?m)^suspected: counter, .*no answer from the counter");
+      StringBuilder text = new StringBuilder();
+      while (!suspicion.matcher(Result.unwrapped(text.toString())).find()) {
+        String line = output.readLine();
+        assertThat(line).as("%s", text).isNotNull();
+        text.append(line).append('\n');
+      }
       CompletableFuture<Long> rest = CompletableFuture.supplyAsync(() -> output.lines().count());
       while (search.isAlive() && shell("docker network ls -qf name=" + own).lines().count() < 6) {
         Thread.sleep(500);
