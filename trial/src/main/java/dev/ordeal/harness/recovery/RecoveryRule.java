@@ -231,20 +231,27 @@ public final class RecoveryRule implements Rule {
         && last.endedNanos() - faults.endedNanos() >= baseline.suspicionNanos();
   }
 
-  /** Returns whether the next run may wait for a minute, and still miss nothing about the limit. */
-  public boolean canWait() {
-    long beforeLimit = limitNanos() - first.last().beganNanos();
-    return isWaitingLong() && (beforeLimit <= 0 || beforeLimit > 2 * Watch.LENGTH);
+  /**
+   * Returns how soon the run after a failed one is needed. It may be the one that gives a cell its
+   * time, but runs that fail slowly would take all turns, and wait until their result is needed.
+   */
+  public Urgency urgencyAt(long nowNanos) {
+    Observation last = watch.last();
+    boolean isSlow = last.endedNanos() - last.beganNanos() > 2 * baseline.runNanos() + TOLD_WAIT;
+    return isSlow || isWaitingLong()
+        ? Urgency.within(nextDecisionNanos() - nowNanos)
+        : Urgency.HIGH;
   }
 
   /** Returns when a further failed run would next change anything, after a run that has failed. */
   public long nextDecisionNanos() {
-    if (isAtLimit()) {
-      return limitNanos();
+    long nanos = watch.deadlineNanos();
+    if (phase == Phase.WAITING && first.last().beganNanos() < limitNanos()) {
+      nanos = Math.min(nanos, limitNanos());
     }
     return phase == Phase.WAITING && !isWaitingLong()
-        ? Math.min(watch.deadlineNanos(), faults.endedNanos() + baseline.suspicionNanos())
-        : watch.deadlineNanos();
+        ? Math.min(nanos, faults.endedNanos() + baseline.suspicionNanos())
+        : nanos;
   }
 
   /** Describes a stack that is waited for long, or is down, with the new errors in its logs. */

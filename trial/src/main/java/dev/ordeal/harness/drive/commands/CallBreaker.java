@@ -6,7 +6,6 @@ import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryRule;
 import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.Answer;
 import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.recovery.calls.Exchange;
@@ -95,13 +94,12 @@ final class CallBreaker {
     return broken.map(RunRecorder.Ended::tests);
   }
 
-  /** Takes the step, whose runs of the tests have this urgency. */
-  void breakCall(Urgency urgency) {
+  void breakCall() {
     if (step.runs() == 0) {
-      breakBetweenRuns(urgency);
+      breakBetweenRuns();
       return;
     }
-    breakInRuns(urgency);
+    breakInRuns();
     missed =
         broken
             .filter(ended -> ended.tests().testError().isPresent())
@@ -116,13 +114,13 @@ final class CallBreaker {
     }
   }
 
-  private void breakInRuns(Urgency urgency) {
+  private void breakInRuns() {
     boolean isByPosition = false;
     for (int tries = effectLimit.isZero() ? MISSES : 2 * MISSES;
         tries > 0 && hits < step.runs();
         runs++) {
       RunRecorder.Ended ended =
-          recorder.run(Optional.of(new Fault(step.way(), target(isByPosition))), urgency);
+          recorder.run(Optional.of(new Fault(step.way(), target(isByPosition))));
       recorder.flush();
       Optional<Hit> now = ended.run().hit();
       if (now.isPresent()) {
@@ -152,14 +150,14 @@ final class CallBreaker {
    * Breaks the call in a request that Ordeal sends itself, so that no run of the tests is
    * interrupted. That request must leave the tests working if its call is not broken.
    */
-  private void breakBetweenRuns(Urgency urgency) {
-    RecordedRun run = recorder.runPlainly(urgency).run();
+  private void breakBetweenRuns() {
+    RecordedRun run = recorder.runPlainly().run();
     Optional<SeenCall> call =
         run.find(target(false)).or(() -> run.find(target(step.position().isPresent())));
     Optional<Exchange> request = call.flatMap(this::repeatable);
     if (request.isPresent()) {
       recorder.resend(request.get(), Optional.empty(), Exchange::hasEnded);
-      failsWhenRepeated = !recorder.runPlainly(urgency).tests().isGood();
+      failsWhenRepeated = !recorder.runPlainly().tests().isGood();
       call.filter(any -> !failsWhenRepeated).ifPresent(this::resendIntoFault);
     }
   }
@@ -284,7 +282,6 @@ final class CallBreaker {
               .exchange()
               .hasEnded();
     }
-    return IntStream.range(0, runs)
-        .allMatch(any -> recorder.runPlainly(Urgency.USUAL).tests().isGood());
+    return IntStream.range(0, runs).allMatch(any -> recorder.runPlainly().tests().isGood());
   }
 }

@@ -8,7 +8,6 @@ import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.walk.WalkStep;
@@ -23,7 +22,7 @@ final class CallSteps {
   private final RunningCopy copy;
 
   private final RunRecorder recorder;
-  private int steps;
+
   private Optional<CallMap> map = Optional.empty();
   private Optional<CallBreaker> latest = Optional.empty();
   private Optional<RecordedRun> checkingRun = Optional.empty();
@@ -73,7 +72,7 @@ final class CallSteps {
     }
     // A single failure is chance or flaky tests, which the copy without faults will tell apart.
     for (int failed = 1; ; failed++) {
-      RunRecorder.Ended ended = recorder.runPlainly(Urgency.HIGH);
+      RunRecorder.Ended ended = recorder.runPlainly();
       if (ended.tests().isGood()) {
         return ended.run();
       } else if (failed == ControlRule.LASTING) {
@@ -88,8 +87,7 @@ final class CallSteps {
         new CallBreaker(copy, recorder, map.orElseThrow(), step, effectLimit, events);
     latest = Optional.of(breaker);
     isJudged = false;
-    // Other copies get a turn in every second step. One in each would add half to its length.
-    breaker.breakCall(++steps % 2 == 0 ? Urgency.HIGH : Urgency.FOLLOWED);
+    breaker.breakCall();
   }
 
   int hits() {

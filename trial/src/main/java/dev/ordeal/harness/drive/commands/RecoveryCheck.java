@@ -295,7 +295,7 @@ final class RecoveryCheck {
     long endedNanos = copy.faults().changedAtNanos();
     Optional<CallBreaker> call = brokenCall();
     RecoveryResult result =
-        follow(rule, patience == Patience.FIRST_LOOK ? Urgency.FOLLOWED : Urgency.HIGH);
+        follow(rule, patience == Patience.FIRST_LOOK ? Urgency.USUAL : Urgency.HIGH);
     call.map(each -> each.examine(result, rule)).ifPresent(evidence::add);
     if (items.isPresent() && result.outcome().isPass()) {
       // The item of a broken call may have been refused, which says nothing of later ones.
@@ -348,10 +348,6 @@ final class RecoveryCheck {
           coordinator.tell(evidence.explainEarly(recovery.likelyResult().get()));
         }
         recovery.stuckService().map(CopyEvent.FoundStuck::new).ifPresent(coordinator::tell);
-        if (!run.isGood()) {
-          // The run after one that has failed may be the one that gives a cell its time.
-          urgency = recovery.canWait() ? Urgency.LOW : Urgency.HIGH;
-        }
       }
       if (next instanceof Rule.Done done) {
         return done.result();
@@ -359,9 +355,11 @@ final class RecoveryCheck {
         copy.sleepUntil(later.nanos());
         if (rule instanceof RecoveryRule recovery && !run.isGood()) {
           traffic.awaitAnswers(recovery.nextDecisionNanos());
+          urgency = recovery.urgencyAt(copy.now());
         }
       } else if (next instanceof Rule.Restart restart) {
         moments.repair(restart.service());
+        urgency = Urgency.HIGH;
       } else {
         moments.repeat(evidence.newSteps());
       }

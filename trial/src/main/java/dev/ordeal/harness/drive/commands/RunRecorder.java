@@ -84,22 +84,22 @@ final class RunRecorder {
   }
 
   /** Hands in one item if the stack has such commands, and runs the tests. */
-  Ended run(Optional<RecordedRun.Fault> fault, Urgency urgency) {
+  Ended run(Optional<RecordedRun.Fault> fault) {
     attach();
     RecordedRun run = new RecordedRun(names, fault, copy::now);
     if (items.isEmpty()) {
-      return new Ended(run, tests.run(urgency, () -> hearCalls(run)));
+      return new Ended(run, tests.run(Urgency.USUAL, () -> hearCalls(run)));
     }
     hearCalls(run);
     run.allowResends(false); // The item would be done twice.
     items.get().writeOne();
     run.allowResends(true);
-    return new Ended(run, tests.run(urgency, () -> {}));
+    return new Ended(run, tests.run(Urgency.USUAL, () -> {}));
   }
 
   /** Does the same without a fault, and ends the run. */
-  Ended runPlainly(Urgency urgency) {
-    Ended ended = run(Optional.empty(), urgency);
+  Ended runPlainly() {
+    Ended ended = run(Optional.empty());
     end(ended.run());
     return ended;
   }

@@ -27,6 +27,7 @@ public final class CallOrder {
     COMMIT,
     NEW_WRITE,
     NEW_READ,
+    FURTHER_COMMIT,
     FURTHER_WRITE,
     FURTHER_READ,
     /** A lost reply to a read looks like a read that never arrives, and a farewell has no reply. */
@@ -133,7 +134,7 @@ public final class CallOrder {
 
   private static Rank rank(Kind kind, boolean isNew, Call call) {
     if (kind == Kind.COMMIT && (isNew || isInWrite(call))) {
-      return Rank.COMMIT;
+      return isNew ? Rank.COMMIT : Rank.FURTHER_COMMIT;
     }
     if (kind == Kind.OTHER) {
       return isNew ? Rank.NEW_READ : Rank.FURTHER_READ;

@@ -45,9 +45,6 @@ public sealed interface Command {
   /** Stop the only copy and keep its data, if that is worth it. */
   record KeepData() implements Command {}
 
-  /** Say when this time has come, at which a copy may get its turn. */
-  record WakeAt(long nanos) implements Command {}
-
   record Say(String words) implements Command {}
 
   /** Show a failure whole. Until it is confirmed, its long wait still runs. */

@@ -89,11 +89,6 @@ final class Controls {
     return runs < wantedRuns;
   }
 
-  /** Returns whether a result is only waiting for runs of the copy without faults. */
-  boolean delaysResult() {
-    return upheldAt.values().stream().anyMatch(needed -> runs < needed);
-  }
-
   void learn(Report report) {
     if (report.job() instanceof Job.Control control) {
       passed.add(control.watch());

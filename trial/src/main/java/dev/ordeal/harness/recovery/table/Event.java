@@ -10,9 +10,6 @@ public sealed interface Event {
   /** Time has passed. */
   record Tick() implements Event {}
 
-  /** The answer to {@link Command.WakeAt}. */
-  record TurnDue() implements Event {}
-
   /** The search is to end now, without finishing the questions that have begun. */
   record Stop() implements Event {}
 

@@ -22,6 +22,9 @@ public final class TableMachine {
   /** A further copy shares the machine, and so gets this many times as long as the first. */
   private static final int SLOWER_START = 4;
 
+  /** One copy breaks all calls, and so gets as much time at the tests as this many with cells. */
+  private static final double SHARE_OF_CALLS = 4;
+
   /** What holds from one beginning of the table to the next. */
   private final class Beginning {
     final Dispatcher dispatcher;
@@ -127,8 +130,7 @@ public final class TableMachine {
     if (hear(event) && !isFinished) {
       advance();
     }
-    present.turns.grant(now);
-    present.turns.takeWakeUp().map(Command.WakeAt::new).ifPresent(this::give);
+
     List<Command> given = List.copyOf(commands);
     commands.clear();
     return given;
@@ -158,7 +160,7 @@ public final class TableMachine {
       isStopped = true;
       dispatcher().stop();
     }
-    return !(event instanceof Event.TurnDue);
+    return true;
   }
 
   private boolean hear(Copy copy, CopyEvent news) {
@@ -439,19 +441,11 @@ public final class TableMachine {
     }
   }
 
-  private void requestTurn(Copy copy, Urgency asked) {
+  private void requestTurn(Copy copy, Urgency urgency) {
     takesTurns = true;
-    Urgency urgency = asked;
-    if (dispatcher().copies().size() == 1) {
-      urgency = Urgency.USUAL;
-    } else if (copy.job().filter(Job.OneRun.class::isInstance).isPresent()) {
-      urgency = planner.controls().delaysResult() ? Urgency.USUAL : Urgency.LOW;
-    } else if (copy.hasHadCalls() && plan.timeLimit().isPresent() && !dispatcher().hasAllCells()) {
-      urgency = Urgency.LOW;
-    } else if (copy.hasHadCalls() && asked == Urgency.USUAL) {
-      urgency = Urgency.HIGH; // A suspected call is not to wait behind the cells that pass.
-    }
-    present.turns.request(copy, urgency, () -> give(new Command.GrantTurn(copy)), now);
+    boolean isAfterCells = plan.timeLimit().isPresent() && !dispatcher().hasAllCells();
+    double share = !copy.hasHadCalls() ? 1 : isAfterCells ? 1 / SHARE_OF_CALLS : SHARE_OF_CALLS;
+    present.turns.request(copy, urgency, share, () -> give(new Command.GrantTurn(copy)), now);
   }
 
   private TimeLeft estimate(Baseline first) {

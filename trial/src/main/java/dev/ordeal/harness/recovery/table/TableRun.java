@@ -98,8 +98,6 @@ public final class TableRun {
       askFirstCopy(() -> new Event.Measured(Room.measure(asked, place.copies())));
     } else if (command instanceof Command.KeepData) {
       askFirstCopy(() -> new Event.Kept(place.copies().keepData()));
-    } else if (command instanceof Command.WakeAt wake) {
-      loop.schedule(wake.nanos(), () -> hear(new Event.TurnDue()));
     } else if (command instanceof Command.Finish) {
       loop.stop();
     } else {

@@ -2,45 +2,48 @@ package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.recovery.Urgency;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Lets the copies of a stack run their commands on the host one at a time. Not thread-safe. */
+/**
+ * Lets the copies of a stack run their commands on the host one at a time. They share the time, not
+ * the number of runs, so a copy whose tests hang until their time-out gets fewer runs than one
+ * whose tests pass. This is start-time fair queueing. Not thread-safe.
+ */
 final class Turns {
-  /** A copy that is catching up on its runs asks again within this time, and should go first. */
-  private static final long GRACE_NANOS = 300_000_000L;
-
-  /** After this long, a run takes its place among those of the next higher urgency. */
-  private static final long LONGEST_WAIT_NANOS = 45_000_000_000L;
-
-  private record Request(Copy copy, Urgency urgency, long sinceNanos, Runnable then) {
-    Urgency urgencyAt(long nanos) {
-      if (nanos - sinceNanos <= LONGEST_WAIT_NANOS) {
-        return urgency;
-      }
-      return urgency == Urgency.LOW ? Urgency.USUAL : Urgency.HIGH;
-    }
-  }
+  /**
+   * A copy that waits.
+   *
+   * @param share how much of the time it gets, where the usual copy gets 1
+   */
+  private record Request(Copy copy, long dueNanos, double share, Runnable then) {}
 
   private final List<Request> queue = new ArrayList<>();
-  private Optional<Copy> holder = Optional.empty();
 
-  private long freeSinceNanos;
-  private boolean isWakeUpTaken;
-  private Urgency lastGranted = Urgency.USUAL;
+  /** The time that each copy has used, divided by its share. */
+  private final Map<Copy, Long> used = new HashMap<>();
 
-  void request(Copy copy, Urgency urgency, Runnable then, long nowNanos) {
-    queue.add(new Request(copy, urgency, nowNanos, then));
+  /** The least that a waiting copy has used. A copy that has been idle begins there. */
+  private long level;
+
+  private Optional<Request> holder = Optional.empty();
+  private long heldSinceNanos;
+
+  void request(Copy copy, Urgency urgency, double share, Runnable then, long nowNanos) {
+    used.merge(copy, level, Math::max);
+    queue.add(new Request(copy, nowNanos + urgency.mayWait().toNanos(), share, then));
     grant(nowNanos);
   }
 
   /** Ends the turn of a copy, if it has it. */
   void release(Copy copy, long nowNanos) {
-    if (holder.equals(Optional.of(copy))) {
+    if (holder.filter(each -> each.copy().equals(copy)).isPresent()) {
+      used.merge(copy, (long) ((nowNanos - heldSinceNanos) / holder.get().share()), Long::sum);
       holder = Optional.empty();
-      freeSinceNanos = nowNanos;
-      isWakeUpTaken = false;
       grant(nowNanos);
     }
   }
@@ -48,38 +51,21 @@ final class Turns {
   void remove(Copy copy, long nowNanos) {
     queue.removeIf(request -> request.copy().equals(copy));
     release(copy, nowNanos);
+    used.remove(copy);
   }
 
-  /** Returns once for each turn when a request that yields now will be due. */
-  Optional<Long> takeWakeUp() {
-    if (holder.isPresent() || queue.isEmpty() || isWakeUpTaken) {
-      return Optional.empty();
-    }
-    isWakeUpTaken = true;
-    return Optional.of(freeSinceNanos + GRACE_NANOS);
-  }
-
-  /** Gives the turn to the most urgent request. */
-  void grant(long nowNanos) {
+  private void grant(long nowNanos) {
+    queue.removeIf(request -> request.copy().state() == Copy.State.ENDING);
     if (holder.isPresent() || queue.isEmpty()) {
       return;
     }
-    queue.removeIf(request -> request.copy().state() == Copy.State.ENDING);
-    queue.stream()
-        .min(Comparator.comparing(request -> request.urgencyAt(nowNanos)))
-        .filter(
-            request ->
-                !yields(request.urgencyAt(nowNanos)) || nowNanos - freeSinceNanos >= GRACE_NANOS)
-        .ifPresent(
-            request -> {
-              queue.remove(request);
-              holder = Optional.of(request.copy());
-              lastGranted = request.urgency();
-              request.then().run();
-            });
-  }
-
-  private boolean yields(Urgency urgency) {
-    return urgency == Urgency.LOW || (urgency == Urgency.USUAL && lastGranted == Urgency.FOLLOWED);
+    Request inOrder = Collections.min(queue, Comparator.comparing(each -> used.get(each.copy())));
+    Request earliest = Collections.min(queue, Comparator.comparing(Request::dueNanos));
+    Request next = earliest.dueNanos() <= nowNanos ? earliest : inOrder;
+    level = Math.max(level, used.get(inOrder.copy()));
+    queue.remove(next);
+    holder = Optional.of(next);
+    heldSinceNanos = nowNanos;
+    next.then().run();
   }
 }

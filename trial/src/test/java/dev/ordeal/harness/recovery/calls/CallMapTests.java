@@ -82,7 +82,7 @@ class CallMapTests {
   }
 
   @Test
-  void commits_come_first_then_unlike_calls_and_each_line_reads_back() {
+  void new_names_come_before_repeats_commits_first_and_each_line_reads_back() {
     List<WalkStep.BreakCall> order =
         CallOrder.of(
             learned(
@@ -97,10 +97,10 @@ class CallMapTests {
         .extracting(step -> step.call().words() + (step.resends() > 0 ? ", repeated" : ""))
         .containsExactly(
             "COMMIT, in POST /a, repeated",
-            "COMMIT, in POST /a #2",
             "INSERT a, in POST /a, repeated",
             "SELECT a, in GET /a, repeated",
             "SELECT b, in POST /a #2, repeated",
+            "COMMIT, in POST /a #2",
             "INSERT a, in POST /a",
             "SELECT a, in GET /a");
     assertThat(order).filteredOn(step -> step.way() == CallFault.DROP_REPLY).hasSize(7);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.recovery.Urgency;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,50 +14,47 @@ class TurnsTests {
   private final Turns turns = new Turns();
   private final List<Copy> granted = new ArrayList<>();
 
-  private Copy ask(Urgency urgency, long second) {
-    Copy copy = new Copy(false, 0);
-    turns.request(copy, urgency, () -> granted.add(copy), second * SECOND);
+  private Copy ask(Copy copy, Urgency urgency, double share, long second) {
+    turns.request(copy, urgency, share, () -> granted.add(copy), second * SECOND);
     return copy;
   }
 
+  private Copy ask(Urgency urgency, long second) {
+    return ask(new Copy(false, 0), urgency, 1, second);
+  }
+
   @Test
-  void one_copy_has_the_turn_and_the_most_urgent_gets_it_next() {
+  void one_copy_has_the_turn_and_one_that_cannot_wait_gets_it_next() {
     Copy first = ask(Urgency.USUAL, 0);
-    Copy low = ask(Urgency.LOW, 1);
-    Copy usual = ask(Urgency.USUAL, 2);
+    Copy usual = ask(Urgency.USUAL, 1);
+    Copy soon = ask(Urgency.within(2 * SECOND), 2);
     Copy high = ask(Urgency.HIGH, 3);
     turns.release(usual, 4 * SECOND);
     assertThat(granted).containsExactly(first);
 
-    List.of(first, high, usual).forEach(each -> turns.release(each, 5 * SECOND));
-    assertThat(granted).containsExactly(first, high, usual);
+    turns.remove(first, 5 * SECOND);
+    List.of(high, soon).forEach(each -> turns.release(each, 5 * SECOND));
 
-    turns.grant(6 * SECOND);
-    assertThat(granted).endsWith(low);
+    assertThat(granted).containsExactly(first, high, soon, usual);
   }
 
   @Test
-  void a_long_wait_is_not_starved() {
-    Copy first = ask(Urgency.USUAL, 0);
-    Copy low = ask(Urgency.LOW, 1);
-    ask(Urgency.USUAL, 59);
+  void a_copy_whose_tests_hang_gets_no_more_time_than_its_share() {
+    Copy hanging = ask(Urgency.USUAL, 0);
+    Copy passing = ask(Urgency.USUAL, 0);
+    Copy alsoPassing = ask(Urgency.USUAL, 0);
+    Copy calls = ask(new Copy(false, 0), Urgency.USUAL, 2, 0);
 
-    turns.remove(first, 60 * SECOND);
+    for (long second = 0; second < 1_000; ) {
+      Copy holder = granted.get(granted.size() - 1);
+      second += holder.equals(hanging) ? 10 : 1;
+      turns.release(holder, second * SECOND);
+      ask(holder, Urgency.USUAL, holder.equals(calls) ? 2 : 1, second);
+    }
 
-    assertThat(granted).containsExactly(first, low);
-  }
-
-  @Test
-  void broken_calls_keep_the_turn_for_their_next_run_but_starve_no_cell() {
-    Copy calls = ask(Urgency.FOLLOWED, 0);
-    Copy cell = ask(Urgency.USUAL, 0);
-    turns.release(calls, SECOND);
-    Copy next = ask(Urgency.HIGH, 1);
-    assertThat(granted).containsExactly(calls, next);
-
-    ask(Urgency.HIGH, 59);
-    turns.release(next, 60 * SECOND);
-
-    assertThat(granted).endsWith(cell);
+    assertThat(Collections.frequency(granted, hanging)).isBetween(18, 24);
+    assertThat(Collections.frequency(granted, passing)).isBetween(180, 240);
+    assertThat(Collections.frequency(granted, alsoPassing)).isBetween(180, 240);
+    assertThat(Collections.frequency(granted, calls)).isBetween(340, 440);
   }
 }
