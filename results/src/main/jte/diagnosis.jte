@@ -9,3 +9,6 @@
   <dt>usual fixes</dt><dd><a href="${run}/${diagnosis.symptom().link()}">${diagnosis.symptom().heading()}</a></dd>
   @endif
 </dl>
+@for(var overlap : diagnosis.overlaps())
+  @template.overlap(history = overlap)
+@endfor

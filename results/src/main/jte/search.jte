@@ -115,7 +115,10 @@
 @if(!search.calls().isEmpty())
     @template.calls(table = new dev.ordeal.report.search.CallTable(search.calls()))
 @endif
-@if(search.tried().trials() > 1 && search.recovery().isEmpty() && search.calls().isEmpty())
+@if(!search.overlaps().isEmpty())
+  @template.overlaps(table = new dev.ordeal.report.search.OverlapTable(search.overlaps()))
+@endif
+@if(search.tried().trials() > 1 && !search.isOfStack())
     <section id="behaviour">
     <h2>New behaviour over time</h2>
     <p>${page.advice()}</p>

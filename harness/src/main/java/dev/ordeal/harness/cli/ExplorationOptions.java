@@ -53,7 +53,7 @@ final class ExplorationOptions {
       names = "--nemesis",
       paramLabel = "FAULTS|all",
       description =
-          "Faults to inject, comma-separated, from `ordeal list faults`. On Docker, also main (kill, restart, outage and replace) or calls (broken calls). On Kubernetes: kill-container, evict, roll-out, scale-down (default: all; on Docker, calls and the faults that find the most).")
+          "Faults to inject, comma-separated, from `ordeal list faults`. On Docker, also main (kill, restart, outage and replace), calls (broken calls) or overlaps (overlapping requests). On Kubernetes: kill-container, evict, roll-out, scale-down (default: all; on Docker, calls, overlaps and the faults that find the most).")
   private String nemesis;
 
   @Option(

@@ -54,7 +54,7 @@ import picocli.CommandLine.Option;
     description = {
       "Search an application or a replicated system for failures.",
       "",
-      "A stack is an application from --compose or --kubernetes. Ordeal injects each fault into each service, runs your tests, and prints a table of how the stack recovered. On Docker and Kubernetes it repeats the requests of your tests during each fault. On Docker it also breaks the calls between services, one at a time.",
+      "A stack is an application from --compose or --kubernetes. Ordeal injects each fault into each service, runs your tests, and prints a table of how the stack recovered. On Docker and Kubernetes it repeats the requests of your tests during each fault. On Docker it also breaks the calls between services, one at a time, and makes the requests of your tests overlap.",
       "",
       "A cluster is a replicated system from --target. Ordeal simulates trials with random faults and checks the answers that clients got. It shrinks each failure to a scenario of a few lines.",
       ""
@@ -363,6 +363,9 @@ final class ExploreCommand implements Callable<Integer> {
       }
       if (!search.calls().isEmpty()) {
         all.put("calls", search.calls());
+      }
+      if (!search.overlaps().isEmpty()) {
+        all.put("overlaps", search.overlaps());
       }
       if (!search.warnings().isEmpty()) {
         all.put("warnings", search.warnings());

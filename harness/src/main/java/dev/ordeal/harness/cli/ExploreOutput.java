@@ -80,6 +80,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   private volatile Layout layout = Layout.plain();
   private volatile Optional<SearchPage> saved = Optional.empty();
+  private volatile List<Diagnosis> pending = List.of();
   private final ShutdownHook interruption = new ShutdownHook(this::interrupted);
 
   ExploreOutput(PrintWriter out, PrintWriter err, boolean silent, Consumer<TrialPlan> trials) {
@@ -98,14 +99,11 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   private void interrupted() {
     line.close();
+    List<String> last = new ArrayList<>();
+    pending.forEach(each -> last.addAll(RecoveryText.unconfirmed(each, layout.terminal())));
+    last.addAll(List.of("", "result: interrupted"));
     saved.ifPresent(
-        page ->
-            print(
-                FailureTable.of(
-                    page,
-                    unsaid(page.search().notes()),
-                    List.of("", "result: interrupted"),
-                    layout)));
+        page -> print(FailureTable.of(page, unsaid(page.search().notes()), last, layout)));
   }
 
   /** Prints the last lines. */
@@ -153,6 +151,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   @Override
   public void copiesAt(TableProgress progress) {
+    pending = progress.pending();
     line.copiesAt(progress);
   }
 

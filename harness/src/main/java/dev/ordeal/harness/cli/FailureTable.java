@@ -5,6 +5,7 @@ import dev.ordeal.report.search.CallTable;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.report.search.OverlapTable;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
 import java.nio.file.Path;
@@ -34,6 +35,13 @@ final class FailureTable {
       CallTable calls = new CallTable(search.calls());
       lines.add(layout.sentences("\ncalls  " + calls.summary()));
       calls.remarks(search.recovery()).forEach(each -> lines.add(layout.sentences(each)));
+    }
+    if (!search.overlaps().isEmpty()) {
+      OverlapTable overlaps = new OverlapTable(search.overlaps());
+      lines.add(
+          layout.sentences(
+              (search.calls().isEmpty() ? "\n" : "") + "overlaps  " + overlaps.summary()));
+      overlaps.remarks().forEach(each -> lines.add(layout.sentences(each)));
     }
     if (!search.failedStart().isEmpty()) {
       lines.add(layout.sentences(search.failedStart()));

@@ -113,13 +113,24 @@ final class RecoveryText {
 
   /** Returns a failure that is understood, but not yet confirmed, in the same form. */
   static List<String> suspicion(Diagnosis diagnosis, Terminal terminal) {
+    return suspicion(
+        diagnosis,
+        diagnosis.overlaps().isEmpty()
+            ? "it has failed twice; the long wait still runs, to see whether it heals"
+            : "it has shown twice, and a fresh copy is still to confirm it",
+        terminal);
+  }
+
+  private static List<String> suspicion(Diagnosis diagnosis, String state, Terminal terminal) {
     return finding(
-        Kind.SUSPECTED,
-        diagnosis.with(
-            new Diagnosis.Line(
-                "so far",
-                "it has failed twice; the long wait still runs, to see whether it heals")),
-        List.of(),
+        Kind.SUSPECTED, diagnosis.with(new Diagnosis.Line("so far", state)), List.of(), terminal);
+  }
+
+  /** Returns such a failure of a search that was stopped. */
+  static List<String> unconfirmed(Diagnosis diagnosis, Terminal terminal) {
+    return suspicion(
+        diagnosis,
+        "it has failed twice, but the search was stopped before it was confirmed",
         terminal);
   }
 

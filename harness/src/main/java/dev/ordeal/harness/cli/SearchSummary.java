@@ -9,6 +9,7 @@ import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.search.ClusterSearch;
 import dev.ordeal.report.search.CallTable;
 import dev.ordeal.report.search.FailureEntry;
+import dev.ordeal.report.search.OverlapTable;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
@@ -117,6 +118,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
     if (new CallTable(search().calls()).isDoubtful()) {
       return "a broken call has no verdict";
     }
+    if (new OverlapTable(search().overlaps()).isDoubtful()) {
+      return "an overlap has no verdict";
+    }
     return search().count(FailureEntry.State.NOT_CHECKED) > 0
         ? "a known scenario could not be checked"
         : "the tests do not show whether the stack recovers";
@@ -195,9 +199,7 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
 
   /** A recovery table needs only a trial for each cell. */
   private boolean isTooShort() {
-    return search().recovery().isEmpty()
-        && search().calls().isEmpty()
-        && ended.trials().isTooShort();
+    return !search().isOfStack() && ended.trials().isTooShort();
   }
 
   private List<FailureEntry> failures() {

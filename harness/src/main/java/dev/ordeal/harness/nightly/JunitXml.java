@@ -5,6 +5,7 @@ import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.report.search.OverlapRow;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.io.StringWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -145,8 +147,8 @@ public final class JunitXml {
   }
 
   /**
-   * A search is a suite with a case for its trials, and one for each failure, warning, cell and
-   * broken call. Known failures and warnings are skipped.
+   * A search is a suite with a case for its trials, and one for each failure, warning, cell, broken
+   * call and overlapped request. Known failures and warnings are skipped.
    */
   private static void search(
       XMLStreamWriter xml, SearchRecord search, String name, Instant started, int id)
@@ -155,6 +157,9 @@ public final class JunitXml {
         Stream.of(
                 search.recovery().stream().map(cell -> ofCell(cell, search)),
                 search.calls().stream().flatMap(call -> ofCall(call, search)),
+                search.overlaps().stream()
+                    .filter(row -> row.tried() > 0)
+                    .map(row -> ofOverlaps(row, search)),
                 search.warnings().stream().map(JunitXml::ofWarning))
             .flatMap(some -> some)
             .toList();
@@ -247,15 +252,32 @@ public final class JunitXml {
             attempt ->
                 new Case(
                     call.title() + ": " + attempt.fault().heading(),
-                    switch (attempt.state()) {
-                      case RECOVERED, HANDLED, WARNING -> Optional.empty();
-                      case LEFT_OUT, NOT_MET, NOT_CONFIRMED, UNCLEAR -> Optional.of("skipped");
-                      case SUSPECTED -> Optional.of("error");
-                      case FAILED -> Optional.of(failedOrKnown(search));
-                    },
+                    element(attempt.state(), search),
                     attempt.text(),
                     attempt.finding(),
                     attempt.finding()));
+  }
+
+  private static Case ofOverlaps(OverlapRow row, SearchRecord search) {
+    OverlapRow.Finding worst =
+        row.findings().stream()
+            .max(Comparator.comparing(OverlapRow.Finding::state))
+            .orElse(new OverlapRow.Finding(CallRow.State.HANDLED, ""));
+    return new Case(
+        row.request() + ": overlaps",
+        element(worst.state(), search),
+        worst.state().text(),
+        worst.words(),
+        worst.words());
+  }
+
+  private static Optional<String> element(CallRow.State state, SearchRecord search) {
+    return switch (state) {
+      case RECOVERED, HANDLED, WARNING -> Optional.empty();
+      case LEFT_OUT, NOT_MET, NOT_CONFIRMED, UNCLEAR -> Optional.of("skipped");
+      case SUSPECTED -> Optional.of("error");
+      case FAILED -> Optional.of(failedOrKnown(search));
+    };
   }
 
   private static String failedOrKnown(SearchRecord search) {

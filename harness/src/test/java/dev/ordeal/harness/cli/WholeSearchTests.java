@@ -13,6 +13,7 @@ import dev.ordeal.harness.search.MadeUpSearch.Glance;
 import dev.ordeal.harness.search.MadeUpSearch.Start;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.testing.Rounds;
@@ -205,6 +206,42 @@ class WholeSearchTests {
   }
 
   @Test
+  void each_race_is_one_warning_that_names_its_harm() {
+    Map<Trait, String> titles =
+        Map.of(
+            Trait.TAKES_NAME_TWICE,
+            "POST /notes/* is accepted twice if two arrive at once",
+            Trait.FAILS_ON_CONFLICT,
+            "POST /notes/* gets a server error if two arrive at once",
+            Trait.LOSES_UPDATE,
+            "PATCH /notes/* loses an update if two arrive at once",
+            Trait.CACHES_OLD_DATA,
+            "GET /notes/* still succeeds after DELETE /notes/* has finished",
+            Trait.WRITES_BACK,
+            "GET /notes/* still succeeds after DELETE /notes/* has finished");
+    holds(
+        is(Truth.RACES),
+        search ->
+            search.exitCode() == 0
+                && search.record().warnings().stream()
+                    .map(FailureEntry::title)
+                    .toList()
+                    .equals(List.of(titles.get(search.stack().trait())))
+                && search.lastScreen().contains("in 4 requests: 1 warning"));
+  }
+
+  @Test
+  void a_lock_or_an_honest_conflict_is_tried_and_passes() {
+    holds(
+        stack -> stack.is(Trait.LOCKS_ROWS) || stack.is(Trait.REFUSES_CONFLICTS),
+        search ->
+            search
+                .lastScreen()
+                .lines()
+                .anyMatch(line -> line.matches("overlaps  \\d+ in 4 requests: no finding")));
+  }
+
+  @Test
   void the_number_of_copies_changes_no_outcome() {
     Map<Long, List<Object>> first =
         searches.stream()
@@ -348,6 +385,15 @@ class WholeSearchTests {
                   .filter(cell -> cell.state().isFailure())
                   .allMatch(cell -> listed.contains(cell.diagnoses().get(0).group()));
         });
+  }
+
+  @Test
+  void a_crash_and_a_hang_of_one_service_are_two_findings() {
+    holds(
+        stack -> stack.is(Trait.CRASHES_AND_HANGS),
+        search ->
+            search.place().blocks().size() == 2
+                && search.lastScreen().contains("result: 2 new failures"));
   }
 
   @Test

@@ -36,7 +36,21 @@ public record CallRow(
     UNCLEAR,
     WARNING,
     SUSPECTED,
-    FAILED
+    FAILED;
+
+    public String text() {
+      return this == FAILED ? name() : name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    /** Returns the style of its badge. */
+    public String tone() {
+      return switch (this) {
+        case LEFT_OUT, NOT_MET -> "plain";
+        case RECOVERED, HANDLED -> "good";
+        case NOT_CONFIRMED, UNCLEAR, WARNING, SUSPECTED -> "doubtful";
+        case FAILED -> "bad";
+      };
+    }
   }
 
   /**
@@ -46,19 +60,12 @@ public record CallRow(
    */
   public record Attempt(CallFault fault, State state, String finding) {
     public String text() {
-      return state == State.FAILED
-          ? state.name()
-          : state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+      return state.text();
     }
 
     /** Returns the style of its badge. */
     public String tone() {
-      return switch (state) {
-        case LEFT_OUT, NOT_MET -> "plain";
-        case RECOVERED, HANDLED -> "good";
-        case NOT_CONFIRMED, UNCLEAR, WARNING, SUSPECTED -> "doubtful";
-        case FAILED -> "bad";
-      };
+      return state.tone();
     }
 
     public boolean wasBroken() {

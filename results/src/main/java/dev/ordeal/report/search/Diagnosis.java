@@ -1,5 +1,8 @@
 package dev.ordeal.report.search;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.check.explain.Phrases;
 import java.util.List;
 import java.util.Locale;
@@ -12,8 +15,15 @@ import java.util.stream.Collectors;
  *
  * @param title such as {@code api does not recover after redis is killed}
  * @param group the same for failures that differ only in the kind of fault
+ * @param overlaps one, if overlapping requests have done the harm
  */
-public record Diagnosis(String title, String group, List<Line> lines, Symptom symptom) {
+public record Diagnosis(
+    String title,
+    String group,
+    List<Line> lines,
+    Symptom symptom,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<OverlapHistory> overlaps) {
   /** The page of the manual with a section for each symptom. */
   public static final String FIXES = "usual-fixes.md";
 
@@ -39,7 +49,11 @@ public record Diagnosis(String title, String group, List<Line> lines, Symptom sy
     LOSES_EARLIER_DATA,
     FAILS_AFTER_AN_INTERRUPTED_START,
     RESTARTED_BY_ITS_LIVENESS_PROBE,
-    ALLOWS_NO_EVICTION;
+    ALLOWS_NO_EVICTION,
+    ACCEPTED_TWICE,
+    LOST_UPDATE,
+    OLD_DATA_AFTER_A_WRITE,
+    SERVER_ERROR_IN_AN_OVERLAP;
 
     public String heading() {
       return Phrases.capitalized(name().toLowerCase(Locale.ROOT).replace('_', ' '));
@@ -50,8 +64,18 @@ public record Diagnosis(String title, String group, List<Line> lines, Symptom sy
     }
   }
 
+  /** Creates the diagnosis of a fault. */
+  public Diagnosis(String title, String group, List<Line> lines, Symptom symptom) {
+    this(title, group, lines, symptom, List.of());
+  }
+
   public Diagnosis with(Line line) {
-    return new Diagnosis(title, group, Tried.both(lines, List.of(line)), symptom);
+    return new Diagnosis(title, group, Tried.both(lines, List.of(line)), symptom, overlaps);
+  }
+
+  /** Returns the verdict of a trial that fails only by this warning. */
+  public String asWarning() {
+    return (overlaps.isEmpty() ? "Warning: " : "Not linearizable: ") + title + ".";
   }
 
   /** Returns its observations, a line each. */

@@ -1,5 +1,6 @@
 package dev.ordeal.report.search;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.history.version.StoredFormat;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
  * @param calls the calls of a stack on Docker, with what breaking each did
  * @param warnings what a stack has done wrong without failing; they never change the outcome
  * @param whyNoCalls says why no call could be broken, although that was planned; else empty
+ * @param overlaps the requests of a stack on Docker, with what overlapping each did
  */
 public record SearchRecord(
     String name,
@@ -57,7 +59,8 @@ public record SearchRecord(
     @JsonSetter(nulls = Nulls.AS_EMPTY) String failedStart,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<CallRow> calls,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<FailureEntry> warnings,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) String whyNoCalls) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) String whyNoCalls,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<OverlapRow> overlaps) {
   /** The folder of searches in a run store. */
   public static final String FOLDER = "searches";
 
@@ -102,7 +105,7 @@ public record SearchRecord(
       List<String> notes) {
     this(
         name, command, known, ended, millis, failures, tried, errors, notes, List.of(), name,
-        List.of(), List.of(), "", List.of(), List.of(), "");
+        List.of(), List.of(), "", List.of(), List.of(), "", List.of());
   }
 
   /** Returns the record of a search that has not run. */
@@ -131,6 +134,7 @@ public record SearchRecord(
             || !failedStart.isEmpty()
             || new RecoveryTable(recovery).isDoubtful()
             || new CallTable(calls).isDoubtful()
+            || new OverlapTable(overlaps).isDoubtful()
         ? Outcome.UNKNOWN
         : Outcome.PASSED;
   }
@@ -138,6 +142,12 @@ public record SearchRecord(
   /** Returns whether it ran no trial, or most trials had no verdict. */
   public boolean lacksVerdicts() {
     return tried.trials() == 0 || 2 * tried.undecided() > tried.trials();
+  }
+
+  /** Returns whether it has cells, broken calls or overlaps, each of which needs only one trial. */
+  @JsonIgnore
+  public boolean isOfStack() {
+    return !recovery.isEmpty() || !calls.isEmpty() || !overlaps.isEmpty();
   }
 
   public long count(State state) {
@@ -240,7 +250,8 @@ public record SearchRecord(
         failedStart,
         calls,
         warnings,
-        whyNoCalls);
+        whyNoCalls,
+        overlaps);
   }
 
   /**
@@ -289,7 +300,8 @@ public record SearchRecord(
                         warnings.stream()
                             .noneMatch(own -> own.expectation().equals(each.expectation())))
                 .toList()),
-        whyNoCalls.isEmpty() ? other.whyNoCalls : whyNoCalls);
+        whyNoCalls.isEmpty() ? other.whyNoCalls : whyNoCalls,
+        OverlapTable.merged(overlaps, other.overlaps));
   }
 
   private List<FailureEntry> acceptable() {

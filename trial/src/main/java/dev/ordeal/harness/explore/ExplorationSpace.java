@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.jvm.LaunchCheck;
@@ -77,12 +78,16 @@ public record ExplorationSpace(
   public static final String MAIN = "main";
 
   /**
-   * The nemesis of a search on Docker without that option: the telling faults, and broken calls.
+   * The nemesis of a search on Docker without that option: the telling faults, broken calls and
+   * overlaps.
    */
   public static final String DEFAULT = "default";
 
   /** The word for broken calls in the nemesis of a search on Docker. */
   private static final String CALLS = "calls";
+
+  /** The word for overlapping requests. A search for nothing else fails by what they show. */
+  private static final String OVERLAPS = "overlaps";
 
   /** Faults that find most defects of whole programs, although {@code all} leaves them out. */
   private static final List<String> OF_PROGRAMS = List.of("restarts", "power", "disk:slow");
@@ -115,6 +120,16 @@ public record ExplorationSpace(
     return faults.contains(CALLS) && !nemesis.equals(MAIN);
   }
 
+  /** Returns whether it also makes the requests of the tests overlap. */
+  public boolean overlapsRequests() {
+    return faults.contains(OVERLAPS) && !nemesis.equals(MAIN);
+  }
+
+  /** Returns whether it does either, and so has work even without a cell. */
+  public boolean watchesCalls() {
+    return breaksCalls() || overlapsRequests();
+  }
+
   /**
    * Returns the space with the given faults.
    *
@@ -129,7 +144,7 @@ public record ExplorationSpace(
       List<String> columns =
           Stream.concat(
                   ServiceFault.of(hasPods).map(ServiceFault::fault),
-                  Stream.of(CALLS).filter(any -> !hasPods))
+                  Stream.of(CALLS, OVERLAPS).filter(any -> !hasPods))
               .distinct()
               .toList();
       List<String> named =
@@ -142,7 +157,14 @@ public record ExplorationSpace(
               "--nemesis: " + Nearest.unknown("fault of a recovery table", fault, columns));
         }
       }
-      return new ExplorationSpace(target, workload, known, nemesis, named);
+      return new ExplorationSpace(
+          target,
+          nemesis.equals(OVERLAPS)
+              ? workload.with(workload.settings().with(CommandWorkload.STRICT, true))
+              : workload,
+          known,
+          nemesis,
+          named);
     }
     Optional<WalkText> walk = WalkText.parse(nemesis);
     if (walk.isPresent()) {

@@ -61,7 +61,7 @@ public final class RecoveryStrategy implements Strategy {
                 && space.faults().contains(ServiceFault.KILL.fault()));
     return fits
         ? Optional.of(RecoveryTrials.of(space.target(), ServiceFault.needing(askedFaults(space))))
-            .filter(all -> !all.cells().isEmpty() || space.breaksCalls())
+            .filter(all -> !all.cells().isEmpty() || space.watchesCalls())
         : Optional.empty();
   }
 

@@ -59,7 +59,7 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
    * Returns how long the tests may fail after a fault before a suspicion is told. A service that
    * starts again gets longer than its first start took.
    */
-  long suspicionNanos() {
+  public long suspicionNanos() {
     return Math.max(
         startLength().plus(SLACK.dividedBy(6)).toNanos(),
         Math.min(LATEST_SUSPICION.toNanos(), longestWait() / 2));

@@ -1,8 +1,12 @@
 package dev.ordeal.harness.recovery;
 
 import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.harness.recovery.overlaps.OverlapFate;
+import dev.ordeal.harness.recovery.overlaps.OverlapMap;
+import dev.ordeal.harness.walk.Call;
 import dev.ordeal.report.search.Diagnosis;
 import java.util.List;
+import java.util.Optional;
 
 /** What a check tells the {@link Coordinator} of its copy. */
 public sealed interface CopyEvent {
@@ -28,7 +32,14 @@ public sealed interface CopyEvent {
   record Sends(TrafficNote traffic) implements CopyEvent {}
 
   /** The calls of the stack are known. It comes at each step that needs them. */
-  record Learned(CallMap calls) implements CopyEvent {}
+  record Learned(CallMap calls, OverlapMap requests) implements CopyEvent {}
+
+  /**
+   * An overlap has ended. It comes before the result of its check.
+   *
+   * @param waiting the request that has waited for the held copy
+   */
+  record Overlapped(OverlapFate fate, Optional<Call.Request> waiting) implements CopyEvent {}
 
   /**
    * The stack is slow to recover. It comes once in a check.

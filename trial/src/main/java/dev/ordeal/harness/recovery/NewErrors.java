@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the errors that a service has logged since a fault, and never before it. */
-final class NewErrors {
+public final class NewErrors {
   private static final Pattern NUMBER = Pattern.compile("\\b(?=[a-zA-Z_]*+\\d)\\w++");
 
   private static final int MOST_LINES = 4;
@@ -20,7 +20,7 @@ final class NewErrors {
   private NewErrors() {}
 
   /** Returns the first few of them in these logs, which are by service. */
-  static List<Diagnosis.Line> lines(
+  public static List<Diagnosis.Line> lines(
       Map<String, List<Containers.LogEntry>> logs, long fromNanos, long toNanos) {
     return logs.entrySet().stream()
         .flatMap(

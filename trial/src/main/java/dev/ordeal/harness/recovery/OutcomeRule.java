@@ -32,8 +32,7 @@ public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
     }
     if (result.outcome().isPass() && isStrict && !seen.warnings().isEmpty()) {
       Diagnosis first = seen.warnings().get(0);
-      return result.as(
-          Outcome.WARNED, "Warning: " + first.title() + ".", first.group(), 0, result.items());
+      return result.as(Outcome.WARNED, first.asWarning(), first.group(), 0, result.items());
     }
     // If no restart helps, the way out that Ordeal has closed may be the cause.
     return result.outcome() == Outcome.BROKEN && !seen.wasRepaired() && seen.hasNewRefusals()

@@ -208,7 +208,8 @@ public enum ServiceFault {
     SAME_ADDRESS,
     OTHER_ADDRESS,
     FIRST_START,
-    BROKEN_CALL
+    BROKEN_CALL,
+    OVERLAP
   }
 
   public Group group() {

@@ -114,7 +114,7 @@ public record Failure(String kind, String words, String cause) {
 
   /** Returns what a warning of a stack is under the setting {@code strict}. */
   public static Failure ofWarning(Diagnosis warning) {
-    return new Failure(HISTORY, "Warning: " + warning.title() + ".", warning.group());
+    return new Failure(HISTORY, warning.asWarning(), warning.group());
   }
 
   /** Returns whether failures of this kind are found by the checker, not by an invariant. */

@@ -402,7 +402,7 @@ public record Scenario(
   }
 
   boolean breaksCalls() {
-    return steps().stream().anyMatch(WalkStep.BreakCall.class::isInstance);
+    return steps().stream().anyMatch(WalkStep.AtCall.class::isInstance);
   }
 
   /** Returns whether its first step starts the stack. */

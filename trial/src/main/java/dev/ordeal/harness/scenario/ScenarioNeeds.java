@@ -81,6 +81,9 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
     if (step instanceof WalkStep.BreakCall) {
       return Optional.of(new Need(Kind.FAULT, "a broken call"));
     }
+    if (step instanceof WalkStep.Overlap) {
+      return Optional.of(new Need(Kind.FAULT, "overlapping requests"));
+    }
     if (step instanceof WalkStep.InterruptStart) {
       return Optional.of(new Need(Kind.FAULT, "a kill at the first start"));
     }

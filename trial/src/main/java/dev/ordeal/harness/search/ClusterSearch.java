@@ -549,7 +549,8 @@ public final class ClusterSearch {
                     .orElse(""),
                 List.of(),
                 warnings.entries(),
-                ""),
+                "",
+                List.of()),
             directory);
     page.write();
     progress.saved(page);

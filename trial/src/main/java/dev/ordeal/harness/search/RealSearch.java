@@ -25,9 +25,11 @@ import dev.ordeal.harness.recovery.table.TableResults;
 import dev.ordeal.harness.recovery.table.TableRun;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.CallTable;
+import dev.ordeal.report.search.OverlapTable;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.report.search.Tried;
 import dev.ordeal.report.secret.Secrets;
@@ -313,6 +315,10 @@ final class RealSearch {
     if (calls.broken() > 0) {
       faults.put("broken call", calls.broken());
     }
+    OverlapTable overlaps = new OverlapTable(results.overlaps());
+    if (overlaps.tried() > 0) {
+      faults.put(WalkStep.Overlap.WORD, overlaps.tried());
+    }
     List<String> ofEgress =
         egress.tally().map(words -> hasEnded ? words : "so far, " + words).stream().toList();
     if (egress.isUsual()) {
@@ -328,8 +334,8 @@ final class RealSearch {
                 elapsedNanos() / 1_000_000,
                 failures.entries(directory),
                 new Tried(
-                    cells.size() + calls.broken(),
-                    failed(cells) + calls.failed(),
+                    cells.size() + calls.broken() + overlaps.tried(),
+                    failed(cells) + calls.failed() + overlaps.failed(),
                     faults,
                     new TreeSet<>(),
                     new TreeSet<>(),
@@ -346,7 +352,8 @@ final class RealSearch {
                 results.tally().failedStart().orElse(""),
                 calls.rows(),
                 warnings.entries(),
-                results.whyNoCalls().orElse("")),
+                results.whyNoCalls().orElse(""),
+                overlaps.rows()),
             directory);
     pages.write(page);
     progress.saved(page);

@@ -24,6 +24,11 @@ public record Call(
   /** A caller and its dependency. */
   public record Pair(String caller, String dependency) {}
 
+  /** Returns a call with the same services and name, in another place. */
+  public Call at(Optional<Request> in, int place) {
+    return new Call(in, caller, dependency, name, place);
+  }
+
   public Pair pair() {
     return new Pair(caller, dependency);
   }

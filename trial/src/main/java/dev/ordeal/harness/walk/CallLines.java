@@ -8,13 +8,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The lines of a scenario that break a call. */
+/** The lines of a scenario that break a call, or hold it while requests overlap. */
 final class CallLines {
   static final String LEARN = "learn-calls";
 
   /** The words that these lines begin with. */
   static final List<String> WORDS =
-      Stream.concat(Stream.of(LEARN), Stream.of(CallFault.values()).map(CallFault::word)).toList();
+      Stream.concat(
+              Stream.of(LEARN, WalkStep.Overlap.WORD),
+              Stream.of(CallFault.values()).map(CallFault::word))
+          .toList();
 
   private static final String COUNT = "[1-9]\\d{0,3}";
   private static final Pattern FORM =
@@ -23,26 +26,42 @@ final class CallLines {
                   + " +from +(?<caller>[^\\s,]+) +to +(?<dependency>[^\\s,]+)"
                   + "(?: +in +\"(?<request>[^\"]*)\"(?: +#(?<place>N))?"
                   + "(?:, +or +call +(?<position>N))?)?"
+                  + "(?:, +(?<span>until|during) +\"(?<until>[^\"]*)\"(?: +#(?<later>N))?)?"
                   + "(?:, +in +(?<runs>0|N) +runs)?(?:, +resent +(?<resends>N) +times)?")
               .replace("N)", COUNT + ")"));
 
   private CallLines() {}
 
-  static String of(WalkStep.BreakCall step) {
-    Call call = step.call();
-    return "%s \"%s\" #%s from %s to %s%s%s%s%s"
+  static String of(WalkStep.OfCalls step) {
+    if (step instanceof WalkStep.Overlap overlap) {
+      return WalkStep.Overlap.WORD
+          + of(overlap.call())
+          + (overlap.isTwin()
+              ? ""
+              : (overlap.isLate() ? ", during " : ", until ") + of(overlap.until()));
+    }
+    if (!(step instanceof WalkStep.BreakCall broken)) {
+      return LEARN;
+    }
+    return broken.way().word()
+        + of(broken.call())
+        + (broken.position().isEmpty() ? "" : ", or call " + broken.position().getAsInt())
+        + (broken.runs() == 1 ? "" : ", in " + broken.runs() + " runs")
+        + (broken.resends() == 0 ? "" : ", resent " + broken.resends() + " times");
+  }
+
+  private static String of(Call call) {
+    return " \"%s\" #%s from %s to %s%s"
         .formatted(
-            step.way().word(),
             call.name(),
             call.number(),
             call.caller(),
             call.dependency(),
-            call.request()
-                .map(each -> " in \"%s\" #%s".formatted(each.name(), each.number()))
-                .orElse(""),
-            step.position().isEmpty() ? "" : ", or call " + step.position().getAsInt(),
-            step.runs() == 1 ? "" : ", in " + step.runs() + " runs",
-            step.resends() == 0 ? "" : ", resent " + step.resends() + " times");
+            call.request().map(each -> " in " + of(each)).orElse(""));
+  }
+
+  private static String of(Call.Request request) {
+    return "\"%s\" #%s".formatted(request.name(), request.number());
   }
 
   static WalkStep read(String line) {
@@ -50,27 +69,53 @@ final class CallLines {
       return new WalkStep.LearnCalls();
     }
     Matcher form = FORM.matcher(line);
+    if (line.startsWith(WalkStep.Overlap.WORD)) {
+      return overlap(line, form);
+    }
     Optional<CallFault> way =
         Stream.of(CallFault.values())
             .filter(each -> form.matches() && each.word().equals(form.group("fault")))
             .findFirst();
-    if (way.isEmpty()) {
+    if (way.isEmpty() || form.group("until") != null) {
       throw new IllegalArgumentException(
           "expected a line such as 'drop-call \"COMMIT\" #1 from web to db in \"POST /notes\" #1', found '%s'"
               .formatted(line));
     }
     return new WalkStep.BreakCall(
         way.get(),
-        new Call(
-            Optional.ofNullable(form.group("request"))
-                .map(name -> new Call.Request(name, count(form, "place").orElse(1))),
-            form.group("caller"),
-            form.group("dependency"),
-            form.group("name"),
-            count(form, "number").orElse(1)),
+        call(form),
         count(form, "position").map(OptionalInt::of).orElse(OptionalInt.empty()),
         count(form, "runs").orElse(1),
         count(form, "resends").orElse(0));
+  }
+
+  private static WalkStep overlap(String line, Matcher form) {
+    if (!form.matches()
+        || form.group("request") == null
+        || Stream.of("position", "runs", "resends").anyMatch(part -> form.group(part) != null)) {
+      throw new IllegalArgumentException(
+          "expected a line such as 'overlap \"SELECT notes\" #1 from web to db in \"GET /notes/*\" #1, until \"PUT /notes/*\" #1', found '%s'"
+              .formatted(line));
+    }
+    Call call = call(form);
+    return new WalkStep.Overlap(
+        call,
+        request(form, "until", "later").or(call::request).orElseThrow(),
+        "during".equals(form.group("span")));
+  }
+
+  private static Call call(Matcher form) {
+    return new Call(
+        request(form, "request", "place"),
+        form.group("caller"),
+        form.group("dependency"),
+        form.group("name"),
+        count(form, "number").orElse(1));
+  }
+
+  private static Optional<Call.Request> request(Matcher form, String name, String number) {
+    return Optional.ofNullable(form.group(name))
+        .map(text -> new Call.Request(text, count(form, number).orElse(1)));
   }
 
   private static Optional<Integer> count(Matcher form, String group) {

@@ -136,7 +136,7 @@ public final class CommandLines {
       return Optional.of(
           "only a service of a Compose file can move, and not one with 'ipv4_address'");
     }
-    if (step instanceof WalkStep.BreakCall broken) {
+    if (step instanceof WalkStep.AtCall broken) {
       List<String> names =
           ServicesTarget.servicesOf(target).stream().map(ServicesTarget.Service::name).toList();
       for (String each : List.of(broken.call().caller(), broken.call().dependency())) {

@@ -116,8 +116,8 @@ public final class StepText {
     if (step instanceof WalkStep.Run run) {
       return CommandLines.of(run);
     }
-    if (step instanceof WalkStep.OfCalls) {
-      return step instanceof WalkStep.BreakCall broken ? CallLines.of(broken) : CallLines.LEARN;
+    if (step instanceof WalkStep.OfCalls ofCalls) {
+      return CallLines.of(ofCalls);
     }
     if (step instanceof WalkStep.OfSuite run) {
       return CommandLines.of(run);

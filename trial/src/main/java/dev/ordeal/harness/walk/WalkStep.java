@@ -241,6 +241,11 @@ public sealed interface WalkStep {
   /** A step that needs the calls between the services of a stack, and so Docker. */
   sealed interface OfCalls extends OfSuite {}
 
+  /** A step that does something to one of those calls. */
+  sealed interface AtCall extends OfCalls {
+    Call call();
+  }
+
   /** Runs the tests a few times to see which calls they cause, unless that is known. */
   record LearnCalls() implements OfCalls {}
 
@@ -254,9 +259,36 @@ public sealed interface WalkStep {
    * @param resends how often the call's request is then sent again, into the same fault
    */
   record BreakCall(CallFault way, Call call, OptionalInt position, int runs, int resends)
-      implements OfCalls {
+      implements AtCall {
     /** The name of its fault in a history. */
     public static final String FAMILY = "broken-call";
+  }
+
+  /**
+   * Runs the tests, and sends a copy of one of their requests just before it. That copy waits for
+   * the reply to one of its calls while the tests go on.
+   *
+   * @param call names the request that is copied, and the call whose reply is held
+   * @param until the request after whose answer the copy goes on: its original, or a later one
+   * @param isLate whether the copy is sent only just before that later one
+   */
+  record Overlap(Call call, Call.Request until, boolean isLate) implements AtCall {
+    /** Its word in a scenario, and the name of its fault in a history. */
+    public static final String WORD = "overlap";
+
+    public Call.Request request() {
+      return call.request().orElseThrow();
+    }
+
+    /** Returns the request just before which the copy is sent. */
+    public Call.Request from() {
+      return isLate ? until : request();
+    }
+
+    /** Returns whether the copy overlaps only its original. */
+    public boolean isTwin() {
+      return until.equals(request());
+    }
   }
 
   /** Restarts containers gracefully, each with a new address. */

@@ -82,6 +82,11 @@ final class ServiceRoutes implements CallTaps, RequestSender {
     }
 
     @Override
+    public void letGo() {
+      throw new UnsupportedOperationException("holding a request needs Docker");
+    }
+
+    @Override
     public void end() {
       connection.close();
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * One copy of a {@link MadeUpStack}: its data, its answers, and its calls as taps would see them.
@@ -25,15 +26,30 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private static final long SERVING_NANOS = SECOND / 4;
   private static final int POOL = 40;
 
-  private record To(String service, int port, boolean isFirst) implements CallTaps.Handle {
+  /** A request or call, with what follows when the taps let it go on. */
+  private record To(String service, int port, boolean isFirst, List<Runnable> waiting)
+      implements CallTaps.Handle {
+    To(String service, int port, boolean isFirst) {
+      this(service, port, isFirst, new ArrayList<>());
+    }
+
     @Override
     public void detachClient() {}
 
     @Override
-    public void end() {}
+    public void letGo() {
+      end();
+    }
+
+    @Override
+    public void end() {
+      List<Runnable> all = List.copyOf(waiting);
+      waiting.clear();
+      all.forEach(Runnable::run);
+    }
   }
 
-  private enum Fate {
+  enum Fate {
     ANSWERED,
     NEVER_ARRIVED,
     REPLY_LOST
@@ -46,6 +62,12 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private final Map<String, Long> storedAtNanos = new HashMap<>();
   private final List<String> items = new ArrayList<>();
   private Listener listener = (call, caller, beginning) -> Decision.PASS;
+  private final Optional<MadeUpRaces> races;
+
+  /** The last call, if its reply is held for the copy of a request. */
+  private Optional<To> held = Optional.empty();
+
+  private boolean isResending;
   private boolean isTapped;
   private boolean hearsCalls;
   private long readyNanos;
@@ -55,6 +77,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private int starts;
   private int runs;
   private boolean isStuck;
+  private boolean hasExited;
   private boolean isRelapsing;
   private boolean isLocked;
   private boolean hasLeftovers;
@@ -65,6 +88,10 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     this.stack = stack;
     this.clock = clock;
     random = new SplittableRandom(seed);
+    races =
+        Optional.of(stack.trait())
+            .filter(Trait::isOfRaces)
+            .map(trait -> new MadeUpRaces(trait, this));
     // The first start of such a stack imports its schema.
     readyNanos =
         clock.now() + stack.start().toNanos() * (stack.isSlowToStart() && !hasKeptData ? 4 : 1);
@@ -73,6 +100,10 @@ final class MadeUpApplication implements CallTaps, RequestSender {
 
   boolean isDown(String service) {
     return down.contains(service);
+  }
+
+  boolean hasExited(String service) {
+    return hasExited && service.equals("api");
   }
 
   void lock() {
@@ -85,13 +116,16 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     boolean isKill = way.equals(Optional.of(WalkStep.Way.KILL));
     if (service.equals("api") && !way.equals(Optional.of(WalkStep.Way.PAUSE))) {
       isStuck = false;
+      hasExited = false;
       isRelapsing = false;
       leaked = 0;
       starts++;
     } else if (service.equals("db")) {
       isStuck |= stack.is(Trait.STUCK_AFTER_KILL) && isKill;
       isStuck |=
-          stack.is(Trait.STUCK_AFTER_FAILOVER) && way.equals(Optional.of(WalkStep.Way.VANISH));
+          stack.trait().isAnyOf(Trait.STUCK_AFTER_FAILOVER, Trait.CRASHES_AND_HANGS)
+              && way.equals(Optional.of(WalkStep.Way.VANISH));
+      hasExited |= stack.is(Trait.CRASHES_AND_HANGS) && isKill;
       isRelapsing |= stack.is(Trait.KEEPS_RELAPSING) && isKill;
       if (isKill && stack.is(Trait.LOSES_ITEMS)) {
         items.remove(items.size() - 1);
@@ -113,56 +147,106 @@ final class MadeUpApplication implements CallTaps, RequestSender {
         && !isDown("db")
         && clock.now() >= readyNanos
         && !isStuck
+        && !hasExited
         && leaked < POOL;
   }
 
-  /** Runs the tests, and returns their error. */
-  Optional<String> runTests() {
-    Optional<String> error =
-        hasLeftovers ? Optional.of("the user of the tests exists") : tryRequests();
-    hasLeftovers |= stack.is(Trait.TESTS_LEAVE_DATA) && hasPassed && error.isPresent();
-    hasPassed |= error.isEmpty();
-    return error.or(
-        () ->
-            Optional.of("a flaky assertion")
-                .filter(
-                    any ->
-                        stack.is(Trait.FLAKY_TESTS)
-                            && random.nextInt(10 + (int) (stack.seed() % 20)) == 0));
-  }
-
-  private Optional<String> tryRequests() {
+  /** Runs the tests, and calls back with their error. */
+  void runTests(Consumer<Optional<String>> then) {
+    Consumer<Optional<String>> ended =
+        error -> {
+          hasLeftovers |= stack.is(Trait.TESTS_LEAVE_DATA) && hasPassed && error.isPresent();
+          hasPassed |= error.isEmpty();
+          boolean flakes =
+              error.isEmpty()
+                  && stack.is(Trait.FLAKY_TESTS)
+                  && random.nextInt(10 + (int) (stack.seed() % 20)) == 0;
+          then.accept(flakes ? Optional.of("a flaky assertion") : error);
+        };
+    if (hasLeftovers) {
+      ended.accept(Optional.of("the user of the tests exists"));
+      return;
+    }
     runs++;
     hasRetried = false;
+    List<Step> steps = new ArrayList<>();
     for (String kind : List.of("likes", "views", "orders").subList(3 - stack.kinds(), 3)) {
       String path = "/%s/n%s?login=%s".formatted(kind, runs, starts);
-      for (String method : List.of("PUT", "GET")) {
-        int status = request(method + " " + path);
-        if (status >= 300) {
-          return Optional.of(
-              "%s /%s got %s".formatted(method, kind, status == 409 ? "locked" : status));
-        }
-      }
+      steps.add(new Step("PUT " + path, "20"));
+      steps.add(new Step("GET " + path, "20"));
     }
-    boolean isAmiss =
-        isDown("cache")
-            || hasRetried
-            || clock.now() < backlogUntilNanos - 20 * SECOND
-            || (isRelapsing && runs % 3 == 0);
-    return Optional.of("the page took too long").filter(any -> isAmiss);
+    tryRequests(races.map(own -> own.tests(runs)).orElse(steps), ended);
   }
 
-  /** Sends a request from outside of the stack, and returns its status. */
-  private int request(String line) {
-    byte[] bytes = (line + " HTTP/1.1\r\n\r\n").getBytes(ISO_8859_1);
-    if (!isTapped) {
-      return Integer.parseInt(serve(line).substring(0, 3));
+  /** A request of the tests, and how its answer must begin. */
+  record Step(String line, String expected) {}
+
+  private void tryRequests(List<Step> steps, Consumer<Optional<String>> then) {
+    if (steps.isEmpty()) {
+      boolean isAmiss =
+          isDown("cache")
+              || hasRetried
+              || clock.now() < backlogUntilNanos - 20 * SECOND
+              || (isRelapsing && runs % 3 == 0);
+      then.accept(Optional.of("the page took too long").filter(any -> isAmiss));
+      return;
     }
-    Observer observer = listener.heard(new To("api", 80, true), Optional.empty(), bytes).observer();
-    observer.sent(bytes);
-    String answer = serve(line);
-    observer.answered(http(answer));
-    return Integer.parseInt(answer.substring(0, 3));
+    Step step = steps.get(0);
+    request(
+        step.line(),
+        answer -> {
+          if (answer.startsWith(step.expected())) {
+            tryRequests(steps.subList(1, steps.size()), then);
+          } else {
+            String name = step.line().substring(0, step.line().lastIndexOf('/'));
+            then.accept(
+                Optional.of(
+                    name
+                        + " got "
+                        + (answer.startsWith("409") ? "locked" : answer.substring(0, 3))));
+          }
+        });
+  }
+
+  /** Sends a request from outside of the stack, and calls back with its status and its body. */
+  private void request(String line, Consumer<String> then) {
+    if (!isTapped) {
+      serve(line, then);
+      return;
+    }
+    byte[] bytes = (line + " HTTP/1.1\r\n\r\n").getBytes(ISO_8859_1);
+    To request = new To("api", 80, true);
+    Decision decision = listener.heard(request, Optional.empty(), bytes);
+    decision.observer().sent(bytes);
+    request
+        .waiting()
+        .add(
+            () ->
+                serve(
+                    line,
+                    answer -> {
+                      decision.observer().answered(http(answer));
+                      then.accept(answer);
+                    }));
+    if (!decision.action().equals(Action.HOLD_CALL)) {
+      request.letGo();
+    }
+  }
+
+  private void serve(String line, Consumer<String> then) {
+    if (races.isPresent() && serves()) {
+      races.get().serve(line, then);
+    } else {
+      String answer = serve(line);
+      afterReply(() -> then.accept(answer));
+    }
+  }
+
+  /** Goes on once the last call has its reply. */
+  void afterReply(Runnable next) {
+    Optional<To> call = held;
+    held = Optional.empty();
+    call.ifPresentOrElse(each -> each.waiting().add(next), next);
   }
 
   private static byte[] http(String answer) {
@@ -176,11 +260,11 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   }
 
   private String serve(String line) {
-    int query = line.indexOf('?');
-    String path = line.substring(4, query);
     if (!serves()) {
       return "503 unavailable";
-    } else if (path.startsWith("/items/")) {
+    }
+    String path = line.substring(4, line.indexOf('?'));
+    if (path.startsWith("/items/")) {
       items.add(path.substring("/items/".length()));
       return "201 stored";
     } else if (stack.is(Trait.ENDS_LOGINS) && !line.endsWith("=" + starts)) {
@@ -215,20 +299,21 @@ final class MadeUpApplication implements CallTaps, RequestSender {
         : "503 unavailable";
   }
 
-  private Fate call(String verb) {
+  Fate call(String verb) {
     if (!isTapped || !hearsCalls) {
       return Fate.ANSWERED;
     }
-    Decision decision =
-        listener.heard(
-            new To("db", 6379, stack.is(Trait.LEAKS_SLOWLY)),
-            Optional.of("api"),
-            verb.getBytes(ISO_8859_1));
+    To call = new To("db", 6379, stack.is(Trait.LEAKS_SLOWLY));
+    Decision decision = listener.heard(call, Optional.of("api"), verb.getBytes(ISO_8859_1));
     boolean isDropped = decision.action().equals(Action.of(CallFault.DROP_CALL));
     if (!isDropped) {
       decision.observer().answered(new byte[0]);
     }
     if (decision.action().equals(Action.PASS)) {
+      return Fate.ANSWERED;
+    }
+    if (isResending && decision.action().equals(Action.of(CallFault.HOLD_REPLY))) {
+      held = Optional.of(call);
       return Fate.ANSWERED;
     }
     decision.observer().closed(/* byCaller= */ true);
@@ -238,7 +323,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
 
   /** Hands in an item, as a request that the taps see, and returns whether it was accepted. */
   boolean write(String id) {
-    return request("PUT /items/" + id + "?") < 300;
+    List<String> answer = new ArrayList<>();
+    request("PUT /items/" + id + "?", answer::add);
+    return answer.get(0).startsWith("2");
   }
 
   String list() {
@@ -256,10 +343,19 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       backlogUntilNanos =
           Math.max(backlogUntilNanos, clock.now()) + (stack.seed() % 2 == 0 ? 5 : 3) * SECOND;
     }
-    String answer = isRefused ? "403 used" : serve(line);
-    busyUntilNanos = Math.max(busyUntilNanos, clock.now()) + SERVING_NANOS;
+    Consumer<String> then =
+        answer -> {
+          busyUntilNanos = Math.max(busyUntilNanos, clock.now()) + SERVING_NANOS;
+          clock.schedule(busyUntilNanos, () -> observer.answered(http(answer)));
+        };
     observer.sent(new byte[0]);
-    clock.schedule(busyUntilNanos, () -> observer.answered(http(answer)));
+    isResending = true;
+    if (isRefused) {
+      then.accept("403 used");
+    } else {
+      serve(line, then);
+    }
+    isResending = false;
     return Optional.of(() -> {});
   }
 

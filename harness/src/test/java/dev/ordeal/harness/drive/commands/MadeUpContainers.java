@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** The containers of a {@link MadeUpApplication}. */
 final class MadeUpContainers implements Containers {
@@ -47,14 +48,21 @@ final class MadeUpContainers implements Containers {
   }
 
   private Execution ending(Optional<String> error, String output, long nanos) {
+    return ending(then -> then.accept(error), output, nanos);
+  }
+
+  /** Returns a command that ends some time after its work has called back with its error. */
+  private Execution ending(Consumer<Consumer<Optional<String>>> work, String output, long nanos) {
     CompletableFuture<Exit> exit = new CompletableFuture<>();
-    loop.schedule(
-        loop.now() + nanos,
-        () ->
-            exit.complete(
-                new Exit(
-                    OptionalInt.of(error.isPresent() ? 1 : 0),
-                    error.map("error: "::concat).orElse(output))));
+    work.accept(
+        error ->
+            loop.schedule(
+                loop.now() + nanos,
+                () ->
+                    exit.complete(
+                        new Exit(
+                            OptionalInt.of(error.isPresent() ? 1 : 0),
+                            error.map("error: "::concat).orElse(output)))));
     return new Execution() {
       @Override
       public CompletionStage<Exit> exit() {
@@ -68,11 +76,9 @@ final class MadeUpContainers implements Containers {
 
   @Override
   public Execution runOnHost(List<String> command) {
-    Optional<String> error =
-        stack.is(Trait.STATE_ON_HOST) && !hasStateOnHost.getAsBoolean()
-            ? Optional.of("the token is unknown")
-            : application.runTests();
-    return ending(error, "", stack.run().toNanos());
+    return stack.is(Trait.STATE_ON_HOST) && !hasStateOnHost.getAsBoolean()
+        ? ending(Optional.of("the token is unknown"), "", stack.run().toNanos())
+        : ending(application::runTests, "", stack.run().toNanos());
   }
 
   private Execution runInService(String line) {
@@ -113,8 +119,10 @@ final class MadeUpContainers implements Containers {
     return services.stream()
         .map(
             each ->
-                new Status(
-                    each.name(), Life.RUNNING, loop.now() - launchNanos, 0, List.of(), false))
+                application.hasExited(each.name())
+                    ? new Status(each.name(), Life.STOPPED, 0, 1, List.of(), false)
+                    : new Status(
+                        each.name(), Life.RUNNING, loop.now() - launchNanos, 0, List.of(), false))
         .toList();
   }
 

@@ -102,7 +102,7 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
       this.<Boolean>await(then -> check.runInFault(run, () -> then.accept(true)));
     } else if (step instanceof WalkStep.InterruptStart start) {
       check.interruptStart(start, killed -> change(1));
-    } else if (step instanceof WalkStep.BreakCall) {
+    } else if (step instanceof WalkStep.AtCall) {
       check.take(new WalkStep.LearnCalls());
       change(0);
       check.take(step);

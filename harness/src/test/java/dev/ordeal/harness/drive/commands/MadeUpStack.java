@@ -31,6 +31,8 @@ public record MadeUpStack(
   public enum Truth {
     SOUND,
     WARNED,
+    /** Two overlapping requests do harm. */
+    RACES,
     FAILS,
     /** Its tests cannot judge it. */
     NO_VERDICT,
@@ -59,6 +61,8 @@ public record MadeUpStack(
     STUCK_AFTER_KILL(Truth.FAILS),
     STUCK_AFTER_FAILOVER(Truth.FAILS),
     STUCK_AFTER_CALL(Truth.FAILS),
+    /** Its api exits when db is killed, and hangs after a failover of db. */
+    CRASHES_AND_HANGS(Truth.FAILS),
     /** Every third run fails after a kill of db, until api is restarted. */
     KEEPS_RELAPSING(Truth.FAILS),
     /** Each broken call takes a connection from a pool that no single call can empty. */
@@ -72,7 +76,21 @@ public record MadeUpStack(
     DOUBLES_ITEMS(Truth.FAILS),
     /** A run of the tests that fails leaves data on which all later runs fail. */
     TESTS_LEAVE_DATA(Truth.NO_VERDICT),
-    FLAKY_TESTS(Truth.FLAKY);
+    FLAKY_TESTS(Truth.FLAKY),
+    /** It has the requests of {@link MadeUpRaces}, each of which waits for the lock of another. */
+    LOCKS_ROWS(Truth.SOUND),
+    /**
+     * It refuses a write whose row has changed since it was read, and fills its cache only if none
+     * has.
+     */
+    REFUSES_CONFLICTS(Truth.SOUND),
+    TAKES_NAME_TWICE(Truth.RACES),
+    /** Its unique index gives a server error where its own check gives a refusal. */
+    FAILS_ON_CONFLICT(Truth.RACES),
+    LOSES_UPDATE(Truth.RACES),
+    CACHES_OLD_DATA(Truth.RACES),
+    /** Its reads share a connection, and each writes back what it has read, as with a session. */
+    WRITES_BACK(Truth.RACES);
 
     private final Truth truth;
 
@@ -82,6 +100,10 @@ public record MadeUpStack(
 
     public Truth truth() {
       return truth;
+    }
+
+    boolean isOfRaces() {
+      return compareTo(LOCKS_ROWS) >= 0;
     }
 
     boolean isAnyOf(Trait... some) {
@@ -103,7 +125,7 @@ public record MadeUpStack(
         trait.isAnyOf(Trait.ENDS_LOGINS, Trait.BACKLOG, Trait.UNREACHED_SERVICE)
             || random.nextInt(25) == 0,
         Duration.ofMillis(
-            trait.isAnyOf(Trait.FLAKY_TESTS, Trait.LEAKS_SLOWLY)
+            trait.isAnyOf(Trait.FLAKY_TESTS, Trait.LEAKS_SLOWLY) || trait.isOfRaces()
                 ? random.nextInt(50, 500)
                 : 50L << random.nextInt(8)),
         Duration.ofSeconds(

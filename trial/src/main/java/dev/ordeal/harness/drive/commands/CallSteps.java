@@ -2,6 +2,7 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
@@ -12,6 +13,7 @@ import dev.ordeal.harness.recovery.calls.CallMap;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.walk.WalkStep;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -22,13 +24,16 @@ final class CallSteps {
   private final RunningCopy copy;
 
   private final RunRecorder recorder;
+  private final Baseline baseline;
+  private Optional<OverlapSteps> overlaps = Optional.empty();
 
   private Optional<CallMap> map = Optional.empty();
   private Optional<CallBreaker> latest = Optional.empty();
   private Optional<RecordedRun> checkingRun = Optional.empty();
   private boolean isJudged = true;
 
-  CallSteps(RunningCopy copy, RunRecorder recorder) {
+  CallSteps(RunningCopy copy, RunRecorder recorder, Baseline baseline) {
+    this.baseline = baseline;
     this.copy = copy;
     this.recorder = recorder;
   }
@@ -41,7 +46,7 @@ final class CallSteps {
     if (map.isPresent()) {
       return map.get();
     }
-    record();
+    RecordedRun first = record();
     recorder.names().endLearning();
     RecordedRun second = record();
     RecordedRun third = record();
@@ -57,6 +62,8 @@ final class CallSteps {
     } catch (EnvironmentException e) {
       throw unclear("Ordeal cannot send the requests of the tests again: " + e.getMessage());
     }
+    overlaps =
+        Optional.of(new OverlapSteps(copy, recorder, baseline, List.of(first, second, third)));
     map = Optional.of(blindSpot.map(seen::withRemark).orElse(seen));
     return map.get();
   }
@@ -90,8 +97,17 @@ final class CallSteps {
     breaker.breakCall();
   }
 
+  OverlapSteps overlaps() {
+    return overlaps.orElseThrow();
+  }
+
+  OverlapSteps.Ended take(WalkStep.Overlap step, int tries) {
+    latest = Optional.empty();
+    return overlaps().take(step, tries);
+  }
+
   int hits() {
-    return latest.map(CallBreaker::hits).orElse(0);
+    return latest.map(CallBreaker::hits).or(() -> overlaps.map(OverlapSteps::hits)).orElse(0);
   }
 
   /** Returns the latest step, unless the stack has been judged since. */

@@ -17,6 +17,7 @@ import dev.ordeal.harness.recovery.SetupRule;
 import dev.ordeal.harness.recovery.StartRule;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.harness.recovery.overlaps.OverlapFate;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.TestSuite;
@@ -57,6 +58,11 @@ final class RecoveryCheck {
 
   /** When the tests first passed. An interrupted start counts as a fault until then. */
   private long readyNanos;
+
+  /**
+   * The result of an overlap that has not been judged yet. It has seen to it that the tests pass.
+   */
+  private Optional<RecoveryResult> ofOverlap = Optional.empty();
 
   private long lateNanos;
   private boolean isOver;
@@ -204,14 +210,16 @@ final class RecoveryCheck {
     } else if (step instanceof WalkStep.LearnCalls) {
       items.ifPresent(ItemClients::stop);
       source.stop();
-      calls = calls.or(() -> Optional.of(new CallSteps(copy, runs.recorder())));
-      coordinator.tell(new CopyEvent.Learned(calls.get().learn()));
+      calls = calls.or(() -> Optional.of(new CallSteps(copy, runs.recorder(), runs.baseline())));
+      coordinator.tell(new CopyEvent.Learned(calls.get().learn(), calls.get().overlaps().map()));
     } else if (step instanceof WalkStep.BreakCall broken) {
       items.filter(any -> brokenCall().isEmpty()).ifPresent(ItemClients::forget);
       calls
           .orElseThrow()
           .take(
               broken, patience == Patience.FIRST_LOOK ? Duration.ZERO : limit(), coordinator::tell);
+    } else if (step instanceof WalkStep.Overlap overlap) {
+      overlap(overlap, patience);
     } else if (step instanceof WalkStep.AwaitSuite) {
       goOn(awaitRecovery(patience), patience);
     } else {
@@ -222,6 +230,23 @@ final class RecoveryCheck {
         source.stop();
         record(judge(runs.runWhileDown()));
       }
+    }
+  }
+
+  private void overlap(WalkStep.Overlap step, Patience patience) {
+    long beganNanos = copy.now();
+    OverlapSteps.Ended ended =
+        calls.orElseThrow().take(step, patience == Patience.FIRST_LOOK ? 1 : 3);
+    coordinator.tell(new CopyEvent.Overlapped(ended.fate(), ended.waiting()));
+    boolean isSpoiled = ended.fate() == OverlapFate.LEFT_DATA || ended.fate() == OverlapFate.STUCK;
+    boolean isClear = patience == Patience.FIRST_LOOK ? !isSpoiled : ended.fate().hasVerdict();
+    // A later step must not be blamed for a crash.
+    List<Observation.Exit> exits = runs.newExits();
+    ended.finding().ifPresent(finding -> evidence.add(finding, beganNanos, exits));
+    if (ofOverlap.stream().allMatch(earlier -> earlier.outcome().isPass())) {
+      ofOverlap =
+          Optional.of(
+              RecoveryResult.of(isClear ? Outcome.RECOVERED : Outcome.UNCLEAR, ended.words()));
     }
   }
 
@@ -291,6 +316,19 @@ final class RecoveryCheck {
 
   private RecoveryResult awaitRecovery(Patience patience) {
     runs.awaitIdle();
+    Optional<RecoveryResult> known =
+        ofOverlap.filter(
+            any ->
+                evidence.newSteps().stream()
+                    .allMatch(
+                        step ->
+                            step instanceof WalkStep.Overlap
+                                || step instanceof WalkStep.LearnCalls
+                                || step instanceof WalkStep.AwaitSuite));
+    ofOverlap = Optional.empty();
+    if (known.isPresent()) {
+      return judge(known.get());
+    }
     RecoveryRule rule = recovery(patience);
     long endedNanos = copy.faults().changedAtNanos();
     Optional<CallBreaker> call = brokenCall();

@@ -11,6 +11,7 @@ import dev.ordeal.harness.recovery.FailedRun;
 import dev.ordeal.harness.recovery.FaultTimeline;
 import dev.ordeal.harness.recovery.GracefulStops;
 import dev.ordeal.harness.recovery.ItemLedger;
+import dev.ordeal.harness.recovery.NewErrors;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.OutcomeRule;
 import dev.ordeal.harness.recovery.RecoveryResult;
@@ -20,6 +21,8 @@ import dev.ordeal.harness.recovery.Rule;
 import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.Warnings;
+import dev.ordeal.harness.recovery.overlaps.Harm;
+import dev.ordeal.harness.recovery.overlaps.OverlapFinding;
 import dev.ordeal.harness.recovery.traffic.Traffic;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
@@ -64,6 +67,7 @@ final class RecoveryEvidence {
             containers instanceof SimulatedPrograms ? SIMULATED_HEAD_START : REAL_HEAD_START);
     final List<DiscardedFiles> discarded = new ArrayList<>();
     final List<Observation> runsInFaults = new ArrayList<>();
+    final List<Diagnosis> races = new ArrayList<>();
     Optional<RecoveryRule> rule = Optional.empty();
     Optional<BrokenCall> call = Optional.empty();
     Optional<ItemLedger.Count> items = Optional.empty();
@@ -207,6 +211,19 @@ final class RecoveryEvidence {
     seen.call = Optional.of(call);
   }
 
+  /**
+   * Adds the harm of an overlap that began at this time, with what the services have said of an
+   * error.
+   */
+  void add(OverlapFinding finding, long beganNanos, List<Observation.Exit> exits) {
+    List<Diagnosis.Line> lines = new ArrayList<>();
+    if (finding.harm().kind() == Harm.Kind.SERVER_ERROR) {
+      exits.stream().limit(1).forEach(exit -> lines.add(new Diagnosis.Line("crash", exit.words())));
+      lines.addAll(NewErrors.lines(logs(), beganNanos, copy.now()));
+    }
+    seen.races.add(finding.diagnosis(lines));
+  }
+
   void add(ItemLedger.Count items) {
     seen.items = Optional.of(items);
   }
@@ -312,9 +329,7 @@ final class RecoveryEvidence {
             seen.stops,
             seen.missesStops,
             egress.hasNewRefusals(),
-            tests.outcome().isPass() && seen.rule.isPresent()
-                ? warnings(steps, cluster)
-                : List.of());
+            tests.outcome().isPass() ? warnings(steps, cluster) : List.of());
     RecoveryResult result = outcomes.judge(all);
     Optional<String> refusals = egress.refusalsBeside(result);
     result = explained(result, refusals).with(details(result, all, steps, cluster, refusals));
@@ -364,6 +379,7 @@ final class RecoveryEvidence {
         isPass ? all.warnings() : List.of(),
         seen.call.map(BrokenCall::hits).orElse(0),
         changedNanos >= Math.max(1, soundNanos)
+                && steps.stream().noneMatch(WalkStep.Overlap.class::isInstance)
             ? List.of(
                 seen.timeline.impact(
                     faultNanos(), steps, seen.requests.map(Traffic.Seen::outcomes), backNanos))
@@ -443,6 +459,9 @@ final class RecoveryEvidence {
   }
 
   private List<Diagnosis> warnings(List<WalkStep> steps, Optional<Pods.Observations> cluster) {
+    if (seen.rule.isEmpty()) {
+      return seen.races;
+    }
     List<Diagnosis.Line> loss = new ArrayList<>();
     seen.lostReads.forEach(words -> loss.add(new Diagnosis.Line("read", words)));
     if (!loss.isEmpty()) {
@@ -454,6 +473,7 @@ final class RecoveryEvidence {
                 .of(seen.rule.orElseThrow(), seen.stops, loss));
     cluster.ifPresent(
         each -> all.addAll(each.warnings(ServiceFault.describe(copy.target(), steps))));
+    all.addAll(seen.races);
     return all.stream().map(each -> explain(each, cluster)).toList();
   }
 

@@ -11,6 +11,7 @@ import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.recovery.calls.Resender;
 import dev.ordeal.harness.recovery.calls.UsualAnswers;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Runs the tests, or sends one of their requests again, while the taps of the stack follow. */
@@ -102,6 +103,22 @@ final class RunRecorder {
     Ended ended = run(Optional.empty());
     end(ended.run());
     return ended;
+  }
+
+  /** Begins a run of the tests whose requests are held, and waits until it has its turn. */
+  RecordedRun beginHeld(Optional<RecordedRun.Fault> fault, Consumer<Observation> ended) {
+    attach();
+    RecordedRun run = new RecordedRun(names, fault, copy::now);
+    run.holdRequests(true);
+    return copy.await(
+        then ->
+            tests.begin(
+                Urgency.USUAL,
+                () -> {
+                  hearCalls(run);
+                  then.accept(run);
+                },
+                ended));
   }
 
   private void hearCalls(RecordedRun run) {

@@ -14,16 +14,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 
 /**
- * Stands in the history for the time in which the tests' runner breaks a call.
+ * Stands in the history for the time in which the tests' runner breaks a call, or holds it for an
+ * overlap.
  *
  * @param nodes those of the service that is called
  * @param hits says how often the call has been broken so far
  */
-record BrokenCallFault(WalkStep.BreakCall step, List<String> nodes, IntSupplier hits)
+record BrokenCallFault(WalkStep.AtCall step, List<String> nodes, IntSupplier hits)
     implements FaultInjection {
   @Override
   public String family() {
-    return WalkStep.BreakCall.FAMILY;
+    return step instanceof WalkStep.Overlap ? WalkStep.Overlap.WORD : WalkStep.BreakCall.FAMILY;
   }
 
   @Override
@@ -51,7 +52,10 @@ record BrokenCallFault(WalkStep.BreakCall step, List<String> nodes, IntSupplier 
                 Evidence.same(
                     nodes,
                     Evidence.Status.INSTALLED,
-                    "the call was broken " + Phrases.count(count, "time")));
+                    (step instanceof WalkStep.Overlap
+                            ? "the requests overlapped "
+                            : "the call was broken ")
+                        + Phrases.count(count, "time")));
   }
 
   @Override

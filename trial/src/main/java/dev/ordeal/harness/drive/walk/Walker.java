@@ -274,7 +274,7 @@ public final class Walker implements Walk.Position {
                       victims.isEmpty() ? List.of(start.service()) : victims,
                       seen),
               then);
-    } else if (step instanceof WalkStep.BreakCall broken) {
+    } else if (step instanceof WalkStep.AtCall broken) {
       breakCall(broken, commands.orElseThrow(), then);
     } else if (step instanceof WalkStep.Run || step instanceof WalkStep.OfSuite) {
       commands.orElseThrow().take(step, then);
@@ -318,7 +318,7 @@ public final class Walker implements Walk.Position {
     }
   }
 
-  private void breakCall(WalkStep.BreakCall step, StepRunner tests, Runnable then) {
+  private void breakCall(WalkStep.AtCall step, StepRunner tests, Runnable then) {
     List<String> nodes = ServicesTarget.nodesOf(trial.target(), step.call().dependency());
     tests.take(
         new WalkStep.LearnCalls(),

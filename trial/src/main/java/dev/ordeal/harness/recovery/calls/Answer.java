@@ -26,12 +26,20 @@ import org.brotli.dec.BrotliInputStream;
 /**
  * The parts of an HTTP answer that can be compared between runs.
  *
+ * @param location that header; empty if it has none
+ * @param body decoded, with a character for each byte
  * @param tokens the words and numbers of its {@code Location} and its body
  * @param isWhole whether its length says that nothing is missing
  * @param isRead false if it is too long for Ordeal or in an unknown encoding, so that a token that
  *     it seems to lack may still be in it
  */
-public record Answer(int status, List<String> tokens, boolean isWhole, boolean isRead) {
+public record Answer(
+    int status,
+    String location,
+    String body,
+    List<String> tokens,
+    boolean isWhole,
+    boolean isRead) {
   /** The taps record no more of an answer than this. */
   public static final int MOST_BYTES = 256 << 10;
 
@@ -83,10 +91,13 @@ public record Answer(int status, List<String> tokens, boolean isWhole, boolean i
         decoded(
             header(headers, "transfer-encoding").isPresent() ? unchunked(raw) : raw,
             header(headers, "content-encoding").orElse("identity"));
+    String location = header(headers, "location").orElse("");
     return Optional.of(
         new Answer(
             Integer.parseInt(head.group(1)),
-            tokensOf(header(headers, "location").orElse("") + " " + body.orElse("")),
+            location,
+            body.orElse(""),
+            tokensOf(location + " " + body.orElse("")),
             isWhole(text, head),
             bytes.length < MOST_BYTES
                 && body.filter(all -> all.length() < MOST_BYTES).isPresent()));
@@ -97,7 +108,7 @@ public record Answer(int status, List<String> tokens, boolean isWhole, boolean i
   }
 
   /** Returns a header's value. Each line of the headers follows a line break, and ends with one. */
-  private static Optional<String> header(String headers, String name) {
+  static Optional<String> header(String headers, String name) {
     int at = headers.toLowerCase(Locale.ROOT).indexOf("\n" + name + ":");
     return at < 0
         ? Optional.empty()
@@ -105,7 +116,7 @@ public record Answer(int status, List<String> tokens, boolean isWhole, boolean i
             headers.substring(at + name.length() + 2, headers.indexOf('\n', at + 1)).strip());
   }
 
-  private static String unchunked(String raw) {
+  static String unchunked(String raw) {
     StringBuilder body = new StringBuilder();
     Matcher chunk = CHUNK.matcher(raw);
     while (chunk.find()) {
@@ -148,7 +159,7 @@ public record Answer(int status, List<String> tokens, boolean isWhole, boolean i
     }
   }
 
-  boolean isServerError() {
+  public boolean isServerError() {
     return status >= 500;
   }
 

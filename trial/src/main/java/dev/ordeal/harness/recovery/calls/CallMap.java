@@ -41,7 +41,7 @@ public record CallMap(
     Set<Call> placed = new HashSet<>();
     Map<Optional<Call.Request>, Integer> totals = new HashMap<>();
     for (SeenCall each : second.calls()) {
-      each.inRequest().filter(earlier::contains).ifPresent(call -> placed.add(kindOf(call)));
+      each.inRequest().filter(earlier::contains).ifPresent(call -> placed.add(each.kind()));
       each.inRequest().ifPresent(call -> totals.merge(call.request(), 1, Integer::sum));
     }
     Map<Optional<Call.Request>, Integer> positions = new HashMap<>();
@@ -49,7 +49,7 @@ public record CallMap(
     for (SeenCall each : second.calls()) {
       each.inRequest().ifPresent(call -> positions.merge(call.request(), 1, Integer::sum));
       Optional<Call> call =
-          placed.contains(kindOf(each.inRun())) ? each.inRequest() : Optional.of(each.inRun());
+          placed.contains(each.kind()) ? each.inRequest() : Optional.of(each.inRun());
       if (call.filter(earlier::contains).isPresent()) {
         Optional<Call.Request> request = call.get().request();
         int position =
@@ -77,10 +77,6 @@ public record CallMap(
                     ? "the tests cause no call from one service to another"
                     : "the tests cause different calls in each run"))
         : new CallMap(entries, pooled, remarks(second), Optional.empty());
-  }
-
-  private static Call kindOf(Call call) {
-    return new Call(Optional.empty(), call.caller(), call.dependency(), call.name(), 1);
   }
 
   private static List<String> remarks(RecordedRun run) {

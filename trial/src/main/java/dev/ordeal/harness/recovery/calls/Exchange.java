@@ -18,6 +18,7 @@ public final class Exchange implements CallTaps.Observer {
   private final Call.Request request;
   private final String service;
   private final int port;
+  private final long beganNanos;
   private final AtomicLong freeBytes;
   private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
   private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
@@ -29,6 +30,7 @@ public final class Exchange implements CallTaps.Observer {
   private boolean isWhole;
   private boolean hasEnded;
   private boolean isClosed;
+  private volatile boolean isResent;
 
   /**
    * Begins one.
@@ -37,7 +39,13 @@ public final class Exchange implements CallTaps.Observer {
    * @param freeBytes what all exchanges of its run may still keep
    */
   Exchange(
-      Call.Request request, String service, int port, boolean isRepeatable, AtomicLong freeBytes) {
+      Call.Request request,
+      String service,
+      int port,
+      long beganNanos,
+      boolean isRepeatable,
+      AtomicLong freeBytes) {
+    this.beganNanos = beganNanos;
     this.request = request;
     this.service = service;
     this.port = port;
@@ -47,8 +55,15 @@ public final class Exchange implements CallTaps.Observer {
   }
 
   /** Returns an exchange for the same request, which has not been sent yet. */
-  Exchange again(AtomicLong free) {
-    return new Exchange(request, service, port, /* isRepeatable= */ false, free);
+  Exchange again(long nanos, AtomicLong free) {
+    Exchange again = new Exchange(request, service, port, nanos, /* isRepeatable= */ false, free);
+    again.isResent = true;
+    return again;
+  }
+
+  /** Returns whether Ordeal has sent it, and not the tests. */
+  public boolean isResent() {
+    return isResent;
   }
 
   byte[] bytes() {
@@ -70,6 +85,37 @@ public final class Exchange implements CallTaps.Observer {
     all.addAll(Answer.tokensOf(text.substring(Math.max(0, text.indexOf("\r\n\r\n")))));
     answer().map(Answer::tokens).ifPresent(all::addAll);
     return all;
+  }
+
+  /** Returns the request's first line and its headers, each with its line break. */
+  public synchronized String head() {
+    String text = sent.toString(ISO_8859_1);
+    int end = text.indexOf("\r\n\r\n");
+    return end < 0 ? "" : text.substring(0, end + 2);
+  }
+
+  /** Returns the request's body, with a character for each byte. */
+  public synchronized String body() {
+    String raw = head().isEmpty() ? "" : sent.toString(ISO_8859_1).substring(head().length() + 2);
+    return isChunked() ? Answer.unchunked(raw) : raw;
+  }
+
+  private boolean isChunked() {
+    return Answer.header(head(), "transfer-encoding").isPresent();
+  }
+
+  /** Returns whether all of the request has been recorded. */
+  public synchronized boolean isSent() {
+    return isChunked()
+        ? sent.toString(ISO_8859_1).endsWith("\n0\r\n\r\n")
+        : !head().isEmpty()
+            && Answer.header(head(), "content-length")
+                .orElse("0")
+                .equals(Integer.toString(body().length()));
+  }
+
+  public long beganNanos() {
+    return beganNanos;
   }
 
   public Call.Request request() {

@@ -50,8 +50,13 @@ public final class RecordedRun implements CallTaps.Listener {
   private final Map<Optional<Call.Request>, Integer> positions = new HashMap<>();
   private final Map<Call.Pair, Integer> connections = new HashMap<>();
 
-  /** Ends each call that waits for {@link #release}. */
-  private final List<Runnable> held = new ArrayList<>();
+  /** Ends each request that was detached or sent again. */
+  private final List<Runnable> open = new ArrayList<>();
+
+  private final List<Exchange> waiting = new ArrayList<>();
+  private Optional<CallTaps.Handle> heldReply = Optional.empty();
+  private boolean holdsRequests;
+  private boolean hasOverlaps;
 
   private Runnable whenFull = () -> {};
   private boolean hasAimed;
@@ -71,11 +76,11 @@ public final class RecordedRun implements CallTaps.Listener {
 
   /** Sends a request of an earlier run as the request of this one, and returns its new exchange. */
   public synchronized Exchange resend(Exchange earlier, Resender sender) {
-    Exchange again = earlier.again(freeBytes);
+    Exchange again = earlier.again(clock.getAsLong(), freeBytes);
     requests.add(again);
     sender
         .send(earlier, again)
-        .ifPresentOrElse(sent -> held.add(sent::end), () -> again.closed(false));
+        .ifPresentOrElse(sent -> open.add(sent::end), () -> again.closed(false));
     return again;
   }
 
@@ -96,11 +101,41 @@ public final class RecordedRun implements CallTaps.Listener {
             new Call.Request(name, requestCounts.merge(name, 1, Integer::sum)),
             handle.service(),
             handle.port(),
+            clock.getAsLong(),
             isHttp && allowsResends,
             freeBytes);
+    hasOverlaps |=
+        isHttp && requests.stream().anyMatch(each -> each.isRepeatable() && !each.hasEnded());
     requests.add(exchange);
     handles.put(exchange, handle);
+    if (holdsRequests && exchange.isRepeatable()) {
+      waiting.add(exchange);
+      return new Decision(Action.HOLD_CALL, exchange);
+    }
     return new Decision(Action.RECORD, exchange);
+  }
+
+  /** Has each request in plain HTTP wait until it is let go, or lets them all go. */
+  public synchronized void holdRequests(boolean holds) {
+    holdsRequests = holds;
+    if (!holds) {
+      List.copyOf(waiting).forEach(this::letGo);
+    }
+  }
+
+  /** Returns the first request that waits to be let go. */
+  public synchronized Optional<Exchange> waitingRequest() {
+    return waiting.stream().findFirst();
+  }
+
+  public synchronized void letGo(Exchange request) {
+    waiting.remove(request);
+    handles.get(request).letGo();
+  }
+
+  /** Returns whether the tests have sent a request before an earlier one was answered. */
+  public synchronized boolean hasOverlaps() {
+    return hasOverlaps;
   }
 
   private Decision called(CallTaps.Handle handle, String caller, byte[] beginning) {
@@ -133,7 +168,7 @@ public final class RecordedRun implements CallTaps.Listener {
       case AT_CALL -> noteHit(call);
       case AT_REPLY -> call.whenAnswered(() -> noteHit(call));
       case FROM_REPLY_ON -> {
-        held.add(handle::end);
+        heldReply = Optional.of(handle);
         call.whenAnswered(() -> noteHold(call));
       }
     }
@@ -155,7 +190,7 @@ public final class RecordedRun implements CallTaps.Listener {
         .ifPresent(
             request -> {
               request.detachClient();
-              held.add(request::end);
+              open.add(request::end);
             });
   }
 
@@ -164,7 +199,7 @@ public final class RecordedRun implements CallTaps.Listener {
     Optional<Exchange> latest = Optional.empty();
     for (int i = requests.size() - 1; i >= 0; i--) {
       Exchange each = requests.get(i);
-      if (each.involves(caller)) {
+      if (each.involves(caller) && !isHeld(each)) {
         if (!each.hasEnded()) {
           return Optional.of(each);
         }
@@ -174,16 +209,32 @@ public final class RecordedRun implements CallTaps.Listener {
     return latest;
   }
 
+  /** Returns whether a request waits, or was sent again and waits for a reply that is held. */
+  private boolean isHeld(Exchange request) {
+    return waiting.contains(request)
+        || (heldReply.isPresent()
+            && request.isResent()
+            && hit.flatMap(each -> each.call().exchange()).equals(Optional.of(request)));
+  }
+
   private Call next(Optional<Call.Request> request, String caller, String dependency, String name) {
     int number = callCounts.merge(new Call(request, caller, dependency, name, 1), 1, Integer::sum);
     return new Call(request, caller, dependency, name, number);
   }
 
-  /** Releases a held reply, and ends the requests that were detached or sent again. */
-  public synchronized void release() {
+  /** Releases a held reply, and breaks no further call. */
+  public synchronized void releaseReply() {
     hasAimed = true;
-    held.forEach(Runnable::run);
-    held.clear();
+    heldReply.ifPresent(CallTaps.Handle::end);
+    heldReply = Optional.empty();
+  }
+
+  /** Releases all that is held, and ends the requests that were detached or sent again. */
+  public synchronized void release() {
+    releaseReply();
+    holdRequests(false);
+    open.forEach(Runnable::run);
+    open.clear();
   }
 
   public synchronized Optional<Hit> hit() {
@@ -232,6 +283,21 @@ public final class RecordedRun implements CallTaps.Listener {
 
   public synchronized boolean causesCalls(Exchange request) {
     return !callsOf(request).isEmpty();
+  }
+
+  /** Returns the calls of a request that have had a reply, numbered within that request. */
+  public synchronized List<Call> answeredCalls(Exchange request) {
+    Map<Call, Integer> counts = new HashMap<>();
+    List<Call> answered = new ArrayList<>();
+    for (SeenCall each : calls) {
+      if (each.exchange().equals(Optional.of(request))) {
+        int number = counts.merge(each.kind(), 1, Integer::sum);
+        if (each.isAnswered()) {
+          answered.add(each.kind().at(Optional.empty(), number));
+        }
+      }
+    }
+    return answered;
   }
 
   private List<Call> callsOf(Exchange request) {

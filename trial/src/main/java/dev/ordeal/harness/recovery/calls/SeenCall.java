@@ -32,6 +32,11 @@ public final class SeenCall implements CallTaps.Observer {
     return inRun;
   }
 
+  /** Returns its services and its name, without its place. */
+  public Call kind() {
+    return inRun.at(Optional.empty(), 1);
+  }
+
   Optional<Call> inRequest() {
     return inRequest;
   }
@@ -73,7 +78,7 @@ public final class SeenCall implements CallTaps.Observer {
   }
 
   /** Returns whether its caller has sent more on the connection while its reply was held. */
-  boolean isFollowed() {
+  public boolean isFollowed() {
     return isFollowed;
   }
 

@@ -11,6 +11,7 @@ import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.table.TablePlan;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import dev.ordeal.report.search.RecoveryTable;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -86,7 +88,7 @@ public record RealCells(
                     .toList())
             .without(cell -> ComposeTarget.of(target).flatMap(compose -> obstacle(cell, compose)));
     List<Cell> cells = new ArrayList<>(all.cells());
-    if (cells.isEmpty() && !space.breaksCalls()) {
+    if (cells.isEmpty() && !space.watchesCalls()) {
       throw new IllegalArgumentException(String.join("; ", all.leftOut()));
     }
     all.leftOut().forEach(notes);
@@ -183,18 +185,35 @@ public record RealCells(
    */
   @Override
   public Optional<UnaryOperator<List<BreakCall>>> calls(RealStack target) {
+    return Optional.of(share(target, RealCells::hash)).filter(any -> space.breaksCalls());
+  }
+
+  /** One shard has all overlaps of a request, so that it lists each bug once. */
+  @Override
+  public Optional<UnaryOperator<List<WalkStep.Overlap>>> overlaps(RealStack target) {
+    return Optional.of(
+            this.<WalkStep.Overlap>share(target, step -> step.request().name().hashCode()))
+        .filter(any -> space.overlapsRequests())
+        .filter(
+            any ->
+                target
+                    .suite()
+                    .filter(tests -> !tests.isOfHealth() && !tests.onlyWrites())
+                    .isPresent());
+  }
+
+  private <T extends WalkStep.AtCall> UnaryOperator<List<T>> share(
+      RealStack target, ToIntFunction<T> hash) {
     List<String> faulted = faulted(target);
     List<String> callers =
         ServicesTarget.servicesOf(target).stream().map(ServicesTarget.Service::name).toList();
-    UnaryOperator<List<BreakCall>> share =
-        all ->
-            all.stream()
-                .filter(step -> faulted.contains(step.call().dependency()))
-                .filter(step -> callers.contains(step.call().caller()))
-                .filter(step -> Math.floorMod(hash(step), shards) == shard - 1)
-                .limit(most)
-                .toList();
-    return Optional.of(share).filter(any -> space.breaksCalls());
+    return all ->
+        all.stream()
+            .filter(step -> faulted.contains(step.call().dependency()))
+            .filter(step -> callers.contains(step.call().caller()))
+            .filter(step -> Math.floorMod(hash.applyAsInt(step), shards) == shard - 1)
+            .limit(most)
+            .toList();
   }
 
   private static int hash(BreakCall step) {

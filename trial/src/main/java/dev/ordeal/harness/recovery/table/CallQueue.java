@@ -79,6 +79,9 @@ final class CallQueue {
   }
 
   void learned(CallMap map) {
+    if (entries.isPresent() || share.isEmpty()) {
+      return;
+    }
     entries = Optional.of(map.entries());
     obstacle = map.obstacle();
     map.remarks().forEach(this::note);
@@ -162,15 +165,18 @@ final class CallQueue {
         .map(each -> each.trial(Kind.SHARED));
   }
 
-  /** Hears how a job with calls has ended. */
-  void learn(Report report) {
-    if (!(report.job() instanceof Job.Trial trial)) {
-      if (!report.isPass()) {
-        entries = Optional.of(List.of());
-        note("no call is broken. " + report.result().words());
-        obstacle = Optional.of(report.result().words().replaceFirst("\\.$", ""));
-      }
-    } else if (report
+  /** Hears that a copy could not learn the calls. */
+  void failedToLearn(RecoveryResult why) {
+    if (entries.isEmpty() && share.isPresent()) {
+      entries = Optional.of(List.of());
+      note("no call is broken. " + why.words());
+      obstacle = Optional.of(why.words().replaceFirst("\\.$", ""));
+    }
+  }
+
+  /** Hears how the trial of a broken call has ended. */
+  void learn(Job.Trial trial, Report report) {
+    if (report
         .finding()
         .filter(found -> found.symptom() == Diagnosis.Symptom.CRASHES)
         .isPresent()) {

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * Decides when a copy is launched, and which job it gets.
  *
  * <p>With room for several copies, the first gets no fault. It runs the tests beside the others,
- * and no failure counts unless they pass there. A further one takes first looks at the calls.
+ * and no failure counts unless they pass there. A further one takes first looks at the calls, and
+ * another at overlapping requests.
  */
 final class Dispatcher {
   /** With fewer copies, the calls come after the cells. */
@@ -38,6 +39,7 @@ final class Dispatcher {
 
   private final TablePlanner planner;
   private final CallQueue calls;
+  private final OverlapQueue overlaps;
   private final Consumer<Command> output;
   private final WalkStep.WatchSuite firstControl;
   private final List<Copy> copies = new ArrayList<>();
@@ -47,6 +49,11 @@ final class Dispatcher {
 
   /** The copy that takes first looks at broken calls. */
   private Optional<Copy> breaker = Optional.empty();
+
+  /**
+   * The copy that takes first looks at overlaps. It has had no fault, which could cause an error.
+   */
+  private Optional<Copy> overlapper = Optional.empty();
 
   private int capacity = 1;
   private int mostStarting = 1;
@@ -66,10 +73,12 @@ final class Dispatcher {
   Dispatcher(
       TablePlanner planner,
       CallQueue calls,
+      OverlapQueue overlaps,
       WalkStep.WatchSuite firstControl,
       Consumer<Command> output) {
     this.planner = planner;
     this.calls = calls;
+    this.overlaps = overlaps;
     this.firstControl = firstControl;
     this.output = output;
   }
@@ -139,6 +148,7 @@ final class Dispatcher {
     return planner.open().findAny().isEmpty()
         && hasAllCells()
         && calls.nextLook().isEmpty()
+        && !overlaps.hasWork()
         && !needsStopAll();
   }
 
@@ -146,8 +156,28 @@ final class Dispatcher {
     return planner.open().allMatch(Question::isCall) && planner.waiting().findAny().isEmpty();
   }
 
-  boolean takesFirstLooks() {
-    return runs(job -> job.patience() == Patience.FIRST_LOOK);
+  boolean looksAtCalls() {
+    return runs(job -> job.patience() == Patience.FIRST_LOOK && !job.isOverlap());
+  }
+
+  boolean looksAtOverlaps() {
+    return runs(job -> job.patience() == Patience.FIRST_LOOK && job.isOverlap());
+  }
+
+  boolean isOverlapper(Copy copy) {
+    return overlapper.equals(Optional.of(copy));
+  }
+
+  /** Returns whether the overlaps can have a copy beside the cells and the calls. */
+  private boolean hasRoomForOverlaps() {
+    return capacity >= ROOM_FOR_CALLS + (calls.nextLook().isPresent() ? 2 : 0);
+  }
+
+  private boolean needsOverlapper() {
+    return overlapper.filter(each -> each.state() != Copy.State.ENDING).isEmpty()
+        && overlaps.hasWork()
+        && (hasRoomForOverlaps()
+            || (planner.waitingForCopy().findAny().isEmpty() && !needsBreaker()));
   }
 
   private boolean needsBreaker() {
@@ -204,6 +234,7 @@ final class Dispatcher {
                     each.trial().filter(job -> job.question().evidence().isEmpty()).isPresent());
     return forFreshCopies().size()
         + (needsBreaker() ? 1 : 0)
+        + (needsOverlapper() ? 1 : 0)
         + (cells > 0 && (workers() == 0 || savesTime.getAsBoolean()) ? cells : 0)
         + (!hasAnyStarted && !hasAllCells() && copies.isEmpty() ? 1 : 0)
         + (awaitsStopAll() && !hasFreeSoon ? 1 : 0);
@@ -292,6 +323,11 @@ final class Dispatcher {
     List<Job> urgent = forFreshCopies();
     Optional<Job> look =
         calls.nextLook().filter(any -> needsBreaker() || breaker.equals(Optional.of(copy)));
+    boolean overlapsRequests =
+        isOverlapper(copy) ? overlaps.hasWork() : copy.served().isEmpty() && needsOverlapper();
+    if (isOverlapper(copy) && overlapsRequests && hasRoomForOverlaps()) {
+      return Optional.of(overlaps.take());
+    }
     if (capacity >= ROOM_FOR_CALLS
         && look.isPresent()
         && !(copy.isFresh() && urgent.stream().anyMatch(Job::isOfCalls))) {
@@ -303,6 +339,10 @@ final class Dispatcher {
     }
     if (needsRoom(copy, urgent)) {
       return Optional.empty();
+    }
+    if (overlapsRequests && !breaker.filter(any -> look.isPresent()).equals(Optional.of(copy))) {
+      overlapper = Optional.of(copy);
+      return Optional.of(overlaps.take());
     }
     if (awaitsStopAll() && (controls().doubtsTests() || planner.proofs().findAny().isPresent())) {
       return Optional.of(new Job.StopAll());
@@ -372,6 +412,7 @@ final class Dispatcher {
             .filter(
                 each ->
                     call.isLike(each)
+                        && !each.isOverlap()
                         && !((BreakCall) each.fault().steps().get(0)).way().isLasting())
             .toList();
     return all.subList(Math.max(0, all.size() - MOST_EARLIER_CALLS), all.size());
@@ -391,8 +432,11 @@ final class Dispatcher {
     } else if (!report.job().isOfCalls()) {
       controls().wantRun();
     }
-    if (report.job().isOfCalls()) {
-      calls.learn(report);
+    if (report.job() instanceof Job.LearnCalls && !report.isPass()) {
+      calls.failedToLearn(report.result());
+      overlaps.failedToLearn(report.result());
+    } else if (report.job() instanceof Job.Trial trial && trial.isOfCalls() && !trial.isOverlap()) {
+      calls.learn(trial, report);
     }
     planner.learn(report);
     planner.settle(isSeveral());

@@ -50,7 +50,9 @@ final class Findings {
                 .filter(other -> other.isOpen() || other.isConfirmed())
                 .mapToInt(Question::suspectedTrials)
                 .sum();
-    Optional<Diagnosis> likely = question.likelyDiagnosis().filter(any -> failures >= 2);
+    // One trial of an overlap has already shown its harm twice.
+    Optional<Diagnosis> likely =
+        question.likelyDiagnosis().filter(any -> failures >= 2 || question.isOverlap());
     if (likely.isPresent() && shown.add(likely.get().group())) {
       named.add(question);
       output.accept(new Command.Show(likely.get(), /* isConfirmed= */ false));
@@ -63,6 +65,12 @@ final class Findings {
     String name = question.fault().name();
     Optional<Diagnosis> found = answer.trial().finding();
     if (!answer.result().outcome().isFailure()) {
+      // Another question with that cause must be shown anew.
+      question
+          .likelyDiagnosis()
+          .map(Diagnosis::group)
+          .filter(group -> named.contains(question) && !confirmed.contains(group))
+          .ifPresent(shown::remove);
       if (named.remove(question)) {
         say(
             answer.result().outcome().isPass()

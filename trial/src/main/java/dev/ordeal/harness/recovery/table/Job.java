@@ -18,6 +18,10 @@ public sealed interface Job {
     return steps().get(0) instanceof WalkStep.OfCalls;
   }
 
+  default boolean isOverlap() {
+    return steps().get(0) instanceof WalkStep.Overlap;
+  }
+
   /** Injects the fault of a question, and waits for the recovery. */
   record Trial(Question question, Kind kind, List<WalkStep> steps) implements Job {
     @Override

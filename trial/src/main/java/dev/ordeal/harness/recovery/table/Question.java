@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Whether a stack survives one fault: a cell, a broken call, or an interrupted first start. It
- * holds the trials of that fault so far, and says what follows from them.
+ * Whether a stack survives one fault: a cell, a broken call, an overlap, or an interrupted first
+ * start. It holds the trials of that fault so far, and says what follows from them.
  */
 public final class Question {
   /**
@@ -51,6 +51,18 @@ public final class Question {
           trials.steps(cell),
           trials.undisturbedSteps(cell, limit),
           Optional.of(cell));
+    }
+
+    static Fault of(WalkStep.Overlap step) {
+      String request = step.request().words();
+      return new Fault(
+          "overlap of %s with %s"
+              .formatted(request, step.isTwin() ? "its copy" : step.until().words()),
+          request,
+          ServiceFault.Group.OVERLAP,
+          List.of(step),
+          List.of(step),
+          Optional.empty());
     }
 
     static Fault of(BreakCall step, Duration limit) {
@@ -102,8 +114,13 @@ public final class Question {
     return fault;
   }
 
+  /** Returns whether it breaks a call, or holds one for an overlap. */
   boolean isCall() {
-    return fault.group() == ServiceFault.Group.BROKEN_CALL;
+    return fault.cell().isEmpty();
+  }
+
+  boolean isOverlap() {
+    return fault.group() == ServiceFault.Group.OVERLAP;
   }
 
   boolean isFirstStart() {
@@ -243,6 +260,7 @@ public final class Question {
    */
   boolean failsLike(Question other) {
     return isCall()
+        && !isOverlap()
         && isLike(other)
         && failureAtFirstLook().isPresent()
         && failureAtFirstLook().equals(other.failureAtFirstLook());
@@ -293,6 +311,9 @@ public final class Question {
     Optional<Report> shared = report(Kind.SHARED);
     if (hasBegun(Kind.SHARED) && shared.filter(report -> !report.isPass()).isEmpty()) {
       return shared.map(this::passed).orElse(new Try(Kind.SHARED));
+    }
+    if (isOverlap() && shared.filter(look -> look.outcome() == Outcome.UNCLEAR).isPresent()) {
+      return new Believe(shared.get()); // A repeat would only spoil another copy.
     }
     if (!reports.containsKey(Kind.ALONE)) {
       return new Try(Kind.ALONE);

@@ -49,7 +49,7 @@ public final class TableMachine {
 
     Beginning(Optional<String> proof, WalkStep.WatchSuite firstControl) {
       this.proof = proof;
-      dispatcher = new Dispatcher(planner, calls, firstControl, TableMachine.this::give);
+      dispatcher = new Dispatcher(planner, calls, overlaps, firstControl, TableMachine.this::give);
     }
   }
 
@@ -65,6 +65,7 @@ public final class TableMachine {
 
   private final TablePlanner planner;
   private final CallQueue calls;
+  private final OverlapQueue overlaps;
   private final Remedies remedies;
   private final DataReuse data = new DataReuse(this::give);
   private final TableResults results;
@@ -91,8 +92,9 @@ public final class TableMachine {
     startNanos = now;
     planner = new TablePlanner(plan.recoveryLimit(), this::give);
     calls = new CallQueue(plan.calls(setup.stack()), plan.recoveryLimit(), this::give);
+    overlaps = new OverlapQueue(plan.overlaps(setup.stack()), this::give);
     remedies = new Remedies(copies, this::give);
-    results = new TableResults(plan, planner, calls, copies, commands::add);
+    results = new TableResults(plan, planner, calls, overlaps, copies, commands::add);
     results.plan(setup.stack());
     present = new Beginning(Optional.empty(), WalkStep.WatchSuite.USUAL);
   }
@@ -123,8 +125,11 @@ public final class TableMachine {
 
   /** Takes an event and its time, and returns the commands that follow from it. */
   public List<Command> on(Event event, long nanos) {
-    if (plan.timeLimit().isEmpty() && dispatcher().takesFirstLooks()) {
+    if (plan.timeLimit().isEmpty() && dispatcher().looksAtCalls()) {
       calls.spend(nanos - now);
+    }
+    if (plan.timeLimit().isEmpty() && dispatcher().looksAtOverlaps()) {
+      overlaps.spend(nanos - now);
     }
     now = nanos;
     if (hear(event) && !isFinished) {
@@ -189,6 +194,11 @@ public final class TableMachine {
     } else if (news instanceof CopyEvent.Learned learned
         && copy.job().filter(Job.LearnCalls.class::isInstance).isPresent()) {
       calls.learned(learned.calls());
+      overlaps.learned(learned.requests());
+    } else if (news instanceof CopyEvent.Overlapped ended) {
+      copy.trial()
+          .filter(trial -> trial.kind() == Job.Kind.SHARED)
+          .ifPresent(trial -> overlaps.learn(trial.question(), ended));
     } else if (news instanceof CopyEvent.Says says
         && !copy.isFurther
         && dispatcher().copies().size() == 1) {
@@ -205,6 +215,7 @@ public final class TableMachine {
         && plan.timeLimit().filter(limit -> now - startNanos >= limit.toNanos()).isPresent()) {
       planner.takeNoMore();
       calls.takeNoMore();
+      overlaps.takeNoMore();
     }
     for (Copy copy : dispatcher().copies()) {
       Optional<Job> job =
@@ -444,12 +455,15 @@ public final class TableMachine {
   private void requestTurn(Copy copy, Urgency urgency) {
     takesTurns = true;
     boolean isAfterCells = plan.timeLimit().isPresent() && !dispatcher().hasAllCells();
-    double share = !copy.hasHadCalls() ? 1 : isAfterCells ? 1 / SHARE_OF_CALLS : SHARE_OF_CALLS;
+    double share = dispatcher().isOverlapper(copy) ? SHARE_OF_CALLS / 2 : SHARE_OF_CALLS;
+    if (!copy.hasHadCalls() || isAfterCells) {
+      share = copy.hasHadCalls() ? 1 / SHARE_OF_CALLS : 1;
+    }
     present.turns.request(copy, urgency, share, () -> give(new Command.GrantTurn(copy)), now);
   }
 
   private TimeLeft estimate(Baseline first) {
-    return new TimeLeft(planner, calls, dispatcher(), first, takesTurns, now);
+    return new TimeLeft(planner, calls, overlaps, dispatcher(), first, takesTurns, now);
   }
 
   /** Says how far the search is. */
@@ -473,7 +487,11 @@ public final class TableMachine {
             .filter(job -> job.isOfCalls() || job instanceof Job.Trial)
             .map(
                 job ->
-                    job.isOfCalls() ? "broken calls" : ((Job.Trial) job).question().fault().name())
+                    job.isOverlap()
+                        ? "overlaps"
+                        : job.isOfCalls()
+                            ? "broken calls"
+                            : ((Job.Trial) job).question().fault().name())
             .distinct()
             .toList();
     if (all.size() == 1 || (present.baseline.isEmpty() && !all.isEmpty())) {

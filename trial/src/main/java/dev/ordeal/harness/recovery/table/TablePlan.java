@@ -3,6 +3,7 @@ package dev.ordeal.harness.recovery.table;
 import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,9 @@ public interface TablePlan {
 
   /** Returns what picks the ways to break a call; empty if no call is broken. */
   Optional<UnaryOperator<List<BreakCall>>> calls(RealStack stack);
+
+  /** Returns what picks the ways in which requests overlap; empty if none is tried. */
+  Optional<UnaryOperator<List<WalkStep.Overlap>>> overlaps(RealStack stack);
 
   Duration recoveryLimit();
 

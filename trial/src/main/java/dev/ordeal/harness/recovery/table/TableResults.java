@@ -15,6 +15,7 @@ import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.CallRow;
+import dev.ordeal.report.search.OverlapRow;
 import dev.ordeal.report.search.RecoveryCell;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,7 @@ public final class TableResults {
   private final TablePlan plan;
   private final TablePlanner planner;
   private final CallQueue calls;
+  private final OverlapQueue overlaps;
   private final RealStack.Copies copies;
   private final Consumer<Command> output;
   private final Set<String> notes = new LinkedHashSet<>();
@@ -48,11 +50,13 @@ public final class TableResults {
       TablePlan plan,
       TablePlanner planner,
       CallQueue calls,
+      OverlapQueue overlaps,
       RealStack.Copies copies,
       Consumer<Command> output) {
     this.plan = plan;
     this.planner = planner;
     this.calls = calls;
+    this.overlaps = overlaps;
     this.copies = copies;
     this.output = output;
   }
@@ -128,6 +132,9 @@ public final class TableResults {
             + Phrases.count((cells + 2) * baseline.runsOfCell(), "time")
             + plan.calls(setup.stack())
                 .map(any -> ", plus up to 40 for each call between services")
+                .orElse("")
+            + plan.overlaps(setup.stack())
+                .map(any -> ", plus a few for each overlap of reads")
                 .orElse("")
             + setup
                 .stack()
@@ -236,6 +243,10 @@ public final class TableResults {
 
   public List<CallRow> calls() {
     return calls.rows();
+  }
+
+  public List<OverlapRow> overlaps() {
+    return overlaps.rows();
   }
 
   /** Says why no call could be broken, although that was planned. */

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 record TimeLeft(
     TablePlanner planner,
     CallQueue calls,
+    OverlapQueue overlaps,
     Dispatcher dispatcher,
     Baseline baseline,
     boolean takesTurns,
@@ -34,7 +35,7 @@ record TimeLeft(
   TableProgress.Range ofAll() {
     int workers = Math.max(1, dispatcher.capacity() - 1);
     Duration ofCells = ofCells(workers);
-    Duration ofCalls = calls.timeLeft(baseline);
+    Duration ofCalls = calls.timeLeft(baseline).plus(overlaps.timeLeft(baseline));
     Duration likely = Collections.max(List.of(ofCells, ofCalls));
     long doubts =
         Stream.concat(planner.open(), planner.waiting()).filter(planner::isInDoubt).count();

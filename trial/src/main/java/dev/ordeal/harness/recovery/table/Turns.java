@@ -15,6 +15,9 @@ import java.util.Optional;
  * whose tests pass. This is start-time fair queueing. Not thread-safe.
  */
 final class Turns {
+  /** A copy that has been idle, if only between two runs, can save at most this much time. */
+  private static final long CREDIT_NANOS = 2_000_000_000L;
+
   /**
    * A copy that waits.
    *
@@ -27,14 +30,14 @@ final class Turns {
   /** The time that each copy has used, divided by its share. */
   private final Map<Copy, Long> used = new HashMap<>();
 
-  /** The least that a waiting copy has used. A copy that has been idle begins there. */
+  /** The least that a waiting copy has used. */
   private long level;
 
   private Optional<Request> holder = Optional.empty();
   private long heldSinceNanos;
 
   void request(Copy copy, Urgency urgency, double share, Runnable then, long nowNanos) {
-    used.merge(copy, level, Math::max);
+    used.merge(copy, level - CREDIT_NANOS, Math::max);
     queue.add(new Request(copy, nowNanos + urgency.mayWait().toNanos(), share, then));
     grant(nowNanos);
   }

@@ -17,6 +17,9 @@ record Traffic(RecordedRun run) {
     public void detachClient() {}
 
     @Override
+    public void letGo() {}
+
+    @Override
     public void end() {}
   }
 

@@ -53,6 +53,9 @@ class TrafficCheckTests {
     public void detachClient() {}
 
     @Override
+    public void letGo() {}
+
+    @Override
     public void end() {}
   }
 

@@ -8,14 +8,15 @@
 # It prints:
 #   ready
 #   call ID ADDRESS PORT first|later DATA
-#                               a call of a connection begins, and waits for one of the five decisions below
+#                               a call of a connection begins, and waits for one of the decisions below
 #   sent ID DATA                the bytes of a recorded call; none for what is sent while a reply is held
 #   answer ID DATA              the bytes of a recorded reply; of any other only that it has begun
 #   closed ID caller|server     an end has closed the connection of a recorded or held call
 #   synced
 #
 # It reads:
-#   pass | record | drop-call | drop-reply | hold-reply
+#   pass | record | hold-call | drop-call | drop-reply | hold-reply
+#   go ID                       delivers a call that was held, and goes on recording it
 #   ignore ADDRESS...           passes the calls from these addresses unreported, and prints "synced"
 #   detach ID                   resets a call for its client only; the server keeps working on it
 #   end ID                      releases a held reply, or ends a call that was detached
@@ -118,20 +119,26 @@ sub begin_call {
     @$it{qw(id is_asking sent answer)} = (++$last_id, 1, 0, 0);
     return 'ignored' if $ignored{$address};
     print "call $last_id $address $it->{port} $place ", unpack('H*', substr($data, 0, $NAME_BYTES)), "\n";
+    $calls{$it->{id}} = $it;
+    $it->{waiting} = [];    # "go" can overtake the decision
     my $decision;
     until ($decision) {
         read_input() until $input =~ /\n/;
         $decision = obey();
     }
-    $calls{$it->{id}} = $it if $decision eq 'record' || $decision eq 'hold-reply';
+    delete $it->{waiting} if $decision ne 'hold-call';
+    $decision = 'record'  if $decision eq 'hold-call';
+    delete $calls{$it->{id}} if $decision ne 'record' && $decision ne 'hold-reply';
     return $decision;
 }
 
+# Returns no verdict for a packet that is held.
 sub from_client {
-    my ($it, $sequence, $acknowledged, $data) = @_;
+    my ($it, $packet, $sequence, $acknowledged, $data) = @_;
     $it->{client_awaits} = $acknowledged;
-    $data = new_data($it, 'client_sent', $sequence, $data);
     return $ACCEPT if $data eq '';
+    $data = new_data($it, 'client_sent', $sequence, $data);
+    return $it->{waiting} ? $DROP : $ACCEPT if $data eq '';
     if ($it->{held}) {
         print "sent $it->{id} \n";
         return $ACCEPT;
@@ -142,7 +149,9 @@ sub from_client {
         return reset_both($it);
     }
     record($it, 'sent', $data) if $it->{decision} eq 'record';
-    return $ACCEPT;
+    return $ACCEPT unless $it->{waiting};
+    push @{$it->{waiting}}, $packet;
+    return undef;
 }
 
 # Returns no verdict for a packet that is held.
@@ -188,13 +197,13 @@ sub judge {
         return $is_incoming ? $DROP : $ACCEPT;
     }
     my $verdict = $is_incoming
-        ? from_client($it, $sequence, $acknowledged, $data)
+        ? from_client($it, $packet, $sequence, $acknowledged, $data)
         : from_server($it, $packet, $sequence, $acknowledged, $data);
     if ($flags & ($FIN | $RST)) {
         my $side = $is_incoming ? 'caller' : 'server';
         print "closed $it->{id} $side\n" if $calls{$it->{id} // ''} && !$it->{"$side closed"};
         $it->{"$side closed"} = 1;
-        if (!$it->{held} && !$it->{is_reset} && ($flags & $RST || ($it->{'caller closed'} && $it->{'server closed'}))) {
+        if (!$it->{held} && !$it->{waiting} && !$it->{is_reset} && ($flags & $RST || ($it->{'caller closed'} && $it->{'server closed'}))) {
             delete $connections{$key};
             delete $calls{$it->{id} // ''} unless $it->{is_detached};
         }
@@ -252,6 +261,8 @@ sub obey {
         print "synced\n";
     } elsif ($verb eq 'detach') {
         detach($calls{$words[0]}) if $calls{$words[0]};
+    } elsif ($verb eq 'go') {
+        verdict($ACCEPT, $_) for @{delete(($calls{$words[0]} // {})->{waiting}) // []};
     } elsif ($verb eq 'end') {
         end_call(@words);
     } else {

@@ -1,0 +1,4 @@
+services:
+  front:
+    command: [perl, /race.pl, "${VARIANT}"]
+    volumes: ["./race.pl:/race.pl:ro"]

@@ -1,0 +1,271 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.ControlRule;
+import dev.ordeal.harness.recovery.RunningCopy;
+import dev.ordeal.harness.recovery.calls.RecordedRun;
+import dev.ordeal.harness.recovery.overlaps.Harm;
+import dev.ordeal.harness.recovery.overlaps.HarmRule;
+import dev.ordeal.harness.recovery.overlaps.Order;
+import dev.ordeal.harness.recovery.overlaps.OverlapFate;
+import dev.ordeal.harness.recovery.overlaps.OverlapFinding;
+import dev.ordeal.harness.recovery.overlaps.OverlapMap;
+import dev.ordeal.harness.recovery.overlaps.Overlapped;
+import dev.ordeal.harness.recovery.overlaps.RunAnswers;
+import dev.ordeal.harness.recovery.overlaps.TestRequest;
+import dev.ordeal.harness.walk.Call;
+import dev.ordeal.harness.walk.WalkStep.Overlap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Overlaps the requests of the tests on one copy of a stack, and measures what the same requests
+ * get one at a time.
+ */
+final class OverlapSteps {
+  private static final long SECOND = 1_000_000_000L;
+
+  /** The runs without a copy that are kept. The values that vary are remembered for good. */
+  private static final int KEPT_RUNS = 3;
+
+  /**
+   * Where the copy of a request is sent alone: after another request, or else before its original.
+   */
+  private record Place(Call.Request request, Optional<Call.Request> after) {
+    String words() {
+      return after.map(name -> "after " + name.words()).orElse("before " + request.words());
+    }
+  }
+
+  /**
+   * How an overlap has ended.
+   *
+   * @param waiting the request that has waited for the copy
+   * @param words what a trial says of it
+   */
+  record Ended(
+      OverlapFate fate,
+      Optional<Call.Request> waiting,
+      Optional<OverlapFinding> finding,
+      String words) {}
+
+  /** Unwinds an overlap after which the tests no longer pass. */
+  private static final class Spoiled extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    private final OverlapFate fate;
+
+    Spoiled(OverlapFate fate, String problem) {
+      super(problem, null, false, false);
+      this.fate = fate;
+    }
+  }
+
+  private final RunningCopy stack;
+  private final RunRecorder recorder;
+  private final Baseline baseline;
+  private final OverlapMap map;
+  private final List<TestRequest> usual;
+  private final Map<Place, Order> orders = new HashMap<>();
+  private final Set<Order.Field> varying = new HashSet<>();
+  private Order plain = new Order("not sent", List.of());
+  private int hits;
+
+  /** Learns from three runs that have passed. */
+  OverlapSteps(
+      RunningCopy stack, RunRecorder recorder, Baseline baseline, List<RecordedRun> passed) {
+    this.stack = stack;
+    this.recorder = recorder;
+    this.baseline = baseline;
+    map = OverlapMap.of(passed.get(1), passed.get(2), recorder.resender(), baseline.runNanos());
+    usual = TestRequest.in(passed.get(2));
+    passed.forEach(this::addPlain);
+  }
+
+  OverlapMap map() {
+    return map;
+  }
+
+  /** Returns how often the requests of the latest step have overlapped. */
+  int hits() {
+    return hits;
+  }
+
+  private void addPlain(RecordedRun run) {
+    Order all = plain.with(RunAnswers.of(run, Optional.empty(), Optional.empty(), usual));
+    varying.addAll(all.varying());
+    plain =
+        new Order(
+            all.place(),
+            all.runs().subList(Math.max(0, all.runs().size() - KEPT_RUNS), all.runs().size()));
+  }
+
+  /**
+   * Takes a step.
+   *
+   * @param tries how many runs may miss its call
+   */
+  Ended take(Overlap step, int tries) {
+    hits = 0;
+    try {
+      Optional<Overlapped> first = Optional.empty();
+      boolean isKnown =
+          map.from(step.request()).contains(step.until())
+              && !map.find(step.request()).orElseThrow().calls().isEmpty();
+      for (int left = isKnown ? tries : 0; left > 0 && first.isEmpty(); left--) {
+        first = overlap(step);
+      }
+      return first
+          .map(this::judge)
+          .orElseGet(
+              () ->
+                  without(
+                      OverlapFate.NOT_MET,
+                      map.remark()
+                              .map(Phrases::capitalized)
+                              .orElse("The call did not come, or its request did not wait for it")
+                          + "."));
+    } catch (Spoiled e) {
+      return without(
+          e.fate,
+          "The tests no longer pass since a copy of %s was sent: %s."
+              .formatted(step.request().words(), e.getMessage()));
+    }
+  }
+
+  private static Ended without(OverlapFate fate, String words) {
+    return new Ended(fate, Optional.empty(), Optional.empty(), words);
+  }
+
+  /**
+   * Most overlaps fit the first order that is tried, so an order is only measured when it is
+   * needed.
+   */
+  private Ended judge(Overlapped first) {
+    Overlap step = first.step();
+    List<Place> places = places(step);
+    Stream<Place> likeliestFirst =
+        Stream.concat(Stream.of(places.get(places.size() - 1)), places.stream());
+    Ended sound =
+        new Ended(
+            OverlapFate.SOUND,
+            first.waiting(),
+            Optional.empty(),
+            "The overlapping requests got what they can also get one at a time.");
+    if (rule(first, varying).isAsWithoutCopy()
+        && !hasOneTimeToken(step.request(), first.answers())) {
+      return sound;
+    }
+    if (!step.isLate() && hasOneTimeToken(step.request(), order(places.get(1)).runs().get(0))) {
+      return without(
+          OverlapFate.ONE_TIME_TOKEN,
+          step.request().words() + " has a token that is valid only once.");
+    }
+    if (likeliestFirst
+        .map(this::order)
+        .anyMatch(order -> rule(first, varying).against(order).isEmpty())) {
+      return sound;
+    }
+    Optional<Overlapped> second = overlap(step).or(() -> overlap(step));
+    // These runs are as slow as the overlap, so that a time-out or an expiry is not taken for a
+    // race.
+    List<Order> tried = new ArrayList<>();
+    Set<Order.Field> ignored = new HashSet<>(varying);
+    for (Place place : places) {
+      long pauseNanos = Math.max(first.heldNanos(), second.map(Overlapped::heldNanos).orElse(0L));
+      Order order = order(place).with(alone(place, Optional.of(step.call()), pauseNanos));
+      ignored.addAll(order.varying());
+      tried.add(order);
+    }
+    ignored.addAll(varying);
+    Optional<Harm> harm = rule(first, ignored).judge(tried);
+    Optional<OverlapFinding> finding =
+        second.flatMap(
+            again ->
+                rule(again, ignored)
+                    .judge(tried)
+                    .filter(same -> harm.filter(same::isLike).isPresent())
+                    .map(same -> new OverlapFinding(again, same, tried)));
+    if (harm.isEmpty()) {
+      return sound;
+    }
+    return finding.isPresent()
+        ? new Ended(
+            OverlapFate.HARMFUL,
+            first.waiting(),
+            finding,
+            "The overlapping requests got what no order of them gives.")
+        : without(
+            OverlapFate.SEEN_ONCE,
+            "The overlapping requests once got what no order of them gives, but not a second time.");
+  }
+
+  private HarmRule rule(Overlapped seen, Set<Order.Field> ignored) {
+    return new HarmRule(seen, map, plain, ignored);
+  }
+
+  private List<Place> places(Overlap step) {
+    List<Optional<Call.Request>> all =
+        Stream.concat(
+                Stream.of(Optional.<Call.Request>empty()),
+                map.from(step.request()).stream().map(Optional::of))
+            .toList();
+    return all
+        .subList(
+            all.indexOf(Optional.of(step.from())) - 1, all.indexOf(Optional.of(step.until())) + 1)
+        .stream()
+        .map(after -> new Place(step.request(), after))
+        .toList();
+  }
+
+  private boolean hasOneTimeToken(Call.Request name, RunAnswers run) {
+    return run.refusalOfOneTwin(name)
+        .filter(map.find(name).orElseThrow().token()::explains)
+        .isPresent();
+  }
+
+  private Order order(Place place) {
+    if (!orders.containsKey(place)) {
+      orders.put(place, new Order(place.words(), List.of(alone(place, Optional.empty(), 0))));
+    }
+    return orders.get(place);
+  }
+
+  private RunAnswers alone(Place place, Optional<Call> held, long pauseNanos) {
+    RunAnswers answers =
+        new SteppedRun(stack, recorder, map, usual, held)
+            .alone(place.request(), place.after(), pauseNanos);
+    awaitPass(answers, OverlapFate.LEFT_DATA);
+    return answers;
+  }
+
+  private Optional<Overlapped> overlap(Overlap step) {
+    SteppedRun run = new SteppedRun(stack, recorder, map, usual, Optional.of(step.call()));
+    Optional<Overlapped> seen = run.overlap(step);
+    hits += seen.isPresent() ? 1 : 0;
+    RunAnswers answers = seen.map(Overlapped::answers).orElseGet(run::answers);
+    awaitPass(answers, answers.hasServerError() ? OverlapFate.STUCK : OverlapFate.LEFT_DATA);
+    return seen;
+  }
+
+  /** A run that has failed may have left data behind, or a service that is starting again. */
+  private void awaitPass(RunAnswers before, OverlapFate otherwise) {
+    long untilNanos = stack.now() + (before.hasServerError() ? baseline.suspicionNanos() : 0);
+    for (int failed = 0; before.failure().isPresent() || before.hasServerError(); failed++) {
+      RunRecorder.Ended ended = recorder.runPlainly();
+      if (ended.tests().isGood()) {
+        addPlain(ended.run());
+        return;
+      } else if (failed >= ControlRule.LASTING && stack.now() >= untilNanos) {
+        throw new Spoiled(otherwise, ended.tests().problem());
+      }
+      stack.sleepUntil(stack.now() + SECOND);
+    }
+  }
+}

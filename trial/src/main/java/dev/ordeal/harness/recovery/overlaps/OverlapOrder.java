@@ -1,0 +1,107 @@
+package dev.ordeal.harness.recovery.overlaps;
+
+import dev.ordeal.harness.recovery.overlaps.OverlapMap.Entry;
+import dev.ordeal.harness.walk.Call;
+import dev.ordeal.harness.walk.WalkStep.Overlap;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Lists the ways in which the requests of the tests can overlap, the likeliest races first. */
+public final class OverlapOrder {
+  /**
+   * A copy is held over at most this many later writes, and over the last, which is often a logout.
+   */
+  private static final int MOST_WRITES = 8;
+
+  private enum Rank {
+    /** The request acts on what it has just read: it checks and then writes, or fills a cache. */
+    READ_THEN_WRITE,
+    /** It reads what the other request writes, or its calls have no names. */
+    SAME_DATA,
+    OTHER_READ,
+    REST
+  }
+
+  private record Lane(Rank rank, Call.Request request) {}
+
+  private record Ranked(Overlap step, Rank rank, int place) {}
+
+  private final Map<Lane, Integer> places = new HashMap<>();
+  private final List<Ranked> ranked = new ArrayList<>();
+
+  private OverlapOrder() {}
+
+  /** Returns, for each call, the overlap with its own request and with each later write. */
+  public static List<Overlap> of(OverlapMap map) {
+    OverlapOrder order = new OverlapOrder();
+    List<Entry> all = map.entries();
+    for (int i = 0; i < all.size(); i++) {
+      List<Entry> writes = all.stream().skip(i).filter(each -> !each.isRead()).toList();
+      for (int later = 0; later < writes.size(); later++) {
+        if (later <= MOST_WRITES || later == writes.size() - 1) {
+          order.add(all.get(i), writes.get(later));
+        }
+      }
+    }
+    return order.ranked.stream()
+        .sorted(Comparator.comparing(Ranked::rank).thenComparing(Ranked::place))
+        .map(Ranked::step)
+        .toList();
+  }
+
+  /** The last read before a write leaves the fewest checks to be made, and so comes first. */
+  private void add(Entry request, Entry until) {
+    List<Call> calls = request.calls();
+    List<Call> writes = CallRole.writes(calls);
+    List<Call> others = CallRole.writes(until.calls());
+    int first = writes.isEmpty() ? calls.size() : calls.indexOf(writes.get(0));
+    for (int count = 0; count < calls.size(); count++) {
+      int at = count < first ? first - 1 - count : count;
+      Call call = calls.get(at);
+      List<Call> following = writes.stream().filter(write -> calls.indexOf(write) > at).toList();
+      Optional<Call> next = calls.stream().skip(at + 1L).findFirst().filter(following::contains);
+      Rank rank =
+          request.equals(until)
+              ? rankOfTwin(call, next, following)
+              : rankOfLater(call, next, others);
+      ranked.add(
+          new Ranked(
+              new Overlap(call, until.name(), /* isLate= */ false),
+              rank,
+              places.merge(new Lane(rank, request.name()), 1, Integer::sum)));
+    }
+  }
+
+  private static Rank rankOfTwin(Call call, Optional<Call> nextWrite, List<Call> following) {
+    if (call.name().isEmpty()) {
+      return following.isEmpty() ? Rank.SAME_DATA : Rank.OTHER_READ;
+    } else if (!CallRole.reads(call)) {
+      return Rank.REST;
+    }
+    return nextWrite.isPresent() || touchesAny(call, following)
+        ? Rank.READ_THEN_WRITE
+        : Rank.OTHER_READ;
+  }
+
+  private static Rank rankOfLater(Call call, Optional<Call> nextWrite, List<Call> ofOther) {
+    boolean mayRead = CallRole.reads(call) || call.name().isEmpty();
+    if (mayRead
+        && nextWrite
+            .filter(
+                fill -> !fill.dependency().equals(call.dependency()) && touchesAny(fill, ofOther))
+            .isPresent()) {
+      return Rank.READ_THEN_WRITE;
+    } else if (mayRead && touchesAny(call, ofOther)) {
+      return Rank.SAME_DATA;
+    }
+    return call.name().isEmpty() && ofOther.isEmpty() ? Rank.OTHER_READ : Rank.REST;
+  }
+
+  private static boolean touchesAny(Call call, List<Call> writes) {
+    return writes.stream().anyMatch(write -> CallRole.touchSameData(call, write));
+  }
+}

@@ -1,0 +1,241 @@
+package dev.ordeal.harness.recovery.table;
+
+import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.CopyEvent;
+import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.overlaps.OverlapFate;
+import dev.ordeal.harness.recovery.overlaps.OverlapMap;
+import dev.ordeal.harness.recovery.overlaps.OverlapOrder;
+import dev.ordeal.harness.walk.Call;
+import dev.ordeal.harness.walk.WalkStep.Overlap;
+import dev.ordeal.report.search.CallRow.State;
+import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.report.search.OverlapRow;
+import dev.ordeal.report.search.OverlapTable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The ways in which requests can overlap, and the order and time in which they get a first look.
+ */
+final class OverlapQueue {
+  private static final Duration BUDGET = Duration.ofMinutes(4);
+
+  /** Each copy on which the tests no longer pass costs a start. */
+  private static final int MOST_SPOILED = 2;
+
+  private final Optional<UnaryOperator<List<Overlap>>> share;
+  private final Consumer<Command> output;
+  private final List<Overlap> waiting = new ArrayList<>();
+  private final List<Question> questions = new ArrayList<>();
+  private final Map<Question, OverlapFate> fates = new HashMap<>();
+  private final List<Overlap> leftOut = new ArrayList<>();
+  private Optional<OverlapMap> map = Optional.empty();
+  private boolean takesMore = true;
+  private Duration spent = Duration.ZERO;
+
+  /**
+   * Plans the overlaps of a search.
+   *
+   * @param share picks those that it tries; empty if it tries none
+   */
+  OverlapQueue(Optional<UnaryOperator<List<Overlap>>> share, Consumer<Command> output) {
+    this.share = share;
+    this.output = output;
+  }
+
+  private static Overlap stepOf(Question overlap) {
+    return (Overlap) overlap.fault().steps().get(0);
+  }
+
+  private void note(String words) {
+    output.accept(new Command.Note(words));
+  }
+
+  void learned(OverlapMap requests) {
+    if (map.isEmpty() && share.isPresent()) {
+      map = Optional.of(requests);
+      requests.remark().ifPresent(this::note);
+      waiting.addAll(share.get().apply(OverlapOrder.of(requests)));
+    }
+  }
+
+  /** Hears that a copy could not learn the calls. */
+  void failedToLearn(RecoveryResult why) {
+    learned(new OverlapMap(List.of(), Optional.of("no requests are overlapped. " + why.words())));
+  }
+
+  void takeNoMore() {
+    takesMore = false;
+  }
+
+  /** Counts time in which a copy has taken first looks, and ends those once it is used up. */
+  void spend(long nanos) {
+    spent = spent.plusNanos(nanos);
+    takesMore &= spent.compareTo(BUDGET) <= 0;
+  }
+
+  /** Estimates how long the first looks will go on. Each takes about two runs of the tests. */
+  Duration timeLeft(Baseline first) {
+    Duration needed =
+        Duration.ofNanos(2 * first.runNanos()).multipliedBy(takesMore ? waiting.size() : 0);
+    return takesMore ? Collections.min(List.of(needed, BUDGET.minus(spent))) : Duration.ZERO;
+  }
+
+  /** Returns whether a copy has anything to do here. */
+  boolean hasWork() {
+    return takesMore
+        && share.isPresent()
+        && (map.isEmpty() || !waiting.isEmpty() || unbegun().isPresent());
+  }
+
+  /** A table that has begun again has forgotten the questions that were open. */
+  private Optional<Question> unbegun() {
+    return questions.stream().filter(each -> !each.hasBegun()).findFirst();
+  }
+
+  /** Returns the next job, if it {@link #hasWork has any}. */
+  Job take() {
+    if (map.isEmpty()) {
+      return new Job.LearnCalls();
+    }
+    if (unbegun().isEmpty()) {
+      questions.add(new Question(Question.Fault.of(waiting.remove(0))));
+    }
+    return unbegun().orElseThrow().trial(Job.Kind.SHARED);
+  }
+
+  /**
+   * Hears what has become of a first look, and drops the overlaps that would only show the same.
+   */
+  void learn(Question question, CopyEvent.Overlapped ended) {
+    fates.put(question, ended.fate());
+    Overlap step = stepOf(question);
+    Predicate<Overlap> isOfRequest = each -> each.request().name().equals(step.request().name());
+    switch (ended.fate()) {
+      case SOUND ->
+          ended
+              .waiting()
+              .filter(any -> !step.isLate())
+              .ifPresent(request -> sendLater(step, request));
+      // A copy that is held longer also overlaps its original, and one cache serves many requests.
+      case HARMFUL ->
+          waiting.removeIf(
+              step.isTwin()
+                  ? isOfRequest
+                  : each -> !each.isTwin() && (isOfRequest.test(each) || hasSameRead(each, step)));
+      case ONE_TIME_TOKEN -> {
+        leaveOut(isOfRequest);
+        note("requests with a token that is valid only once are not overlapped");
+      }
+      case LEFT_DATA, STUCK -> {
+        long spoiled =
+            fates.values().stream()
+                .filter(List.of(OverlapFate.LEFT_DATA, OverlapFate.STUCK)::contains)
+                .count();
+        leaveOut(spoiled < MOST_SPOILED ? isOfRequest : any -> true);
+        if (ended.fate() == OverlapFate.LEFT_DATA) {
+          note(
+              "some overlaps are left out, since the tests no longer passed after a request had been sent twice");
+        }
+      }
+      case NOT_MET, SEEN_ONCE -> {}
+    }
+  }
+
+  /**
+   * A request has waited for the held copy, as it does on a connection that both share. So that
+   * copy can meet a later write only if it is sent just before it.
+   */
+  private void sendLater(Overlap step, Call.Request waited) {
+    List<Call.Request> later = map.orElseThrow().from(waited);
+    if (later.indexOf(step.until()) > 0) {
+      waiting.add(0, step);
+    }
+    waiting.replaceAll(
+        each ->
+            each.call().equals(step.call()) && later.indexOf(each.until()) > 0
+                ? new Overlap(each.call(), each.until(), /* isLate= */ true)
+                : each);
+  }
+
+  private static boolean hasSameRead(Overlap one, Overlap other) {
+    return one.call().name().contains(" ")
+        && one.call().at(Optional.empty(), 1).equals(other.call().at(Optional.empty(), 1));
+  }
+
+  private void leaveOut(Predicate<Overlap> which) {
+    waiting.stream().filter(which).forEach(leftOut::add);
+    waiting.removeIf(which);
+  }
+
+  /** Returns each request with what its overlaps have shown so far. */
+  List<OverlapRow> rows() {
+    return OverlapTable.merged(
+            map.stream()
+                .flatMap(all -> all.entries().stream())
+                .map(entry -> row(entry.name(), 0, 0, State.LEFT_OUT, List.of()))
+                .toList(),
+            Stream.concat(
+                    questions.stream().map(this::row),
+                    Stream.concat(waiting.stream(), leftOut.stream())
+                        .collect(Collectors.groupingBy(Overlap::request, Collectors.counting()))
+                        .entrySet()
+                        .stream()
+                        .map(
+                            rest ->
+                                row(rest.getKey(), 0, rest.getValue(), State.LEFT_OUT, List.of())))
+                .toList())
+        .stream()
+        .filter(row -> row.tried() + row.leftOut() > 0)
+        .toList();
+  }
+
+  private static OverlapRow row(
+      Call.Request request, long tried, long leftOut, State state, List<String> findings) {
+    return new OverlapRow(
+        request.words(),
+        tried,
+        leftOut,
+        findings.stream().map(words -> new OverlapRow.Finding(state, words)).toList());
+  }
+
+  private OverlapRow row(Question question) {
+    Call.Request request = stepOf(question).request();
+    Optional<Report> look = question.report(Job.Kind.SHARED);
+    OverlapFate fate = fates.getOrDefault(question, OverlapFate.NOT_MET);
+    if (look.isEmpty() || !(fate.hasVerdict() || fate == OverlapFate.STUCK)) {
+      return row(request, 0, 1, State.LEFT_OUT, List.of());
+    }
+    Optional<RecoveryResult> answer = question.answer().map(Question.Answer::result);
+    if (fate != OverlapFate.HARMFUL) {
+      return row(
+          request,
+          1,
+          0,
+          fate == OverlapFate.STUCK ? State.UNCLEAR : State.NOT_CONFIRMED,
+          fate == OverlapFate.SOUND
+              ? List.of()
+              : List.of(question.fault().name() + ". " + look.get().result().words()));
+    }
+    State state =
+        answer
+            .map(
+                each ->
+                    each.outcome().isFailure()
+                        ? State.FAILED
+                        : each.outcome().isPass() ? State.WARNING : State.UNCLEAR)
+            .orElse(State.SUSPECTED);
+    return row(request, 1, 0, state, look.get().finding().map(Diagnosis::title).stream().toList());
+  }
+}
