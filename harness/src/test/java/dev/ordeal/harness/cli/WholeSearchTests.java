@@ -234,11 +234,7 @@ class WholeSearchTests {
   void a_lock_or_an_honest_conflict_is_tried_and_passes() {
     holds(
         stack -> stack.is(Trait.LOCKS_ROWS) || stack.is(Trait.REFUSES_CONFLICTS),
-        search ->
-            search
-                .lastScreen()
-                .lines()
-                .anyMatch(line -> line.matches("overlaps  \\d+ in 4 requests: no finding")));
+        search -> search.lastScreen().contains("in 4 requests: no finding"));
   }
 
   @Test

@@ -144,7 +144,7 @@ public record SearchRecord(
     return tried.trials() == 0 || 2 * tried.undecided() > tried.trials();
   }
 
-  /** Returns whether it has cells, broken calls or overlaps, each of which needs only one trial. */
+  /** Returns whether the search has cells, broken calls or overlaps. */
   @JsonIgnore
   public boolean isOfStack() {
     return !recovery.isEmpty() || !calls.isEmpty() || !overlaps.isEmpty();

@@ -86,7 +86,7 @@ public record ExplorationSpace(
   /** The word for broken calls in the nemesis of a search on Docker. */
   private static final String CALLS = "calls";
 
-  /** The word for overlapping requests. A search for nothing else fails by what they show. */
+  /** The word for overlapping requests. If it stands alone, a race is a failure. */
   private static final String OVERLAPS = "overlaps";
 
   /** Faults that find most defects of whole programs, although {@code all} leaves them out. */

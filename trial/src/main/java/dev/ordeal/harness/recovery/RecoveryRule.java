@@ -226,9 +226,11 @@ public final class RecoveryRule implements Rule {
   /** Returns whether the stack has failed for longer than most that recover, and is not helped. */
   private boolean isWaitingLong() {
     Observation last = first.last();
+    // A run that takes no longer than usual may have failed at its beginning.
+    long failedNanos = Math.max(last.beganNanos(), last.endedNanos() - baseline.runNanos());
     return phase == Phase.WAITING
         && !last.isGood()
-        && last.endedNanos() - faults.endedNanos() >= baseline.suspicionNanos();
+        && failedNanos - faults.endedNanos() >= baseline.suspicionNanos();
   }
 
   /**

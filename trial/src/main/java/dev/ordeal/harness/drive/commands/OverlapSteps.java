@@ -157,7 +157,7 @@ final class OverlapSteps {
             OverlapFate.SOUND,
             first.waiting(),
             Optional.empty(),
-            "The overlapping requests got what they can also get one at a time.");
+            "An order of the overlapping requests explains their answers.");
     if (rule(first, varying).isAsWithoutCopy()
         && !hasOneTimeToken(step.request(), first.answers())) {
       return sound;
@@ -200,10 +200,10 @@ final class OverlapSteps {
             OverlapFate.HARMFUL,
             first.waiting(),
             finding,
-            "The overlapping requests got what no order of them gives.")
+            "No order of the overlapping requests explains their answers.")
         : without(
             OverlapFate.SEEN_ONCE,
-            "The overlapping requests once got what no order of them gives, but not a second time.");
+            "No order explained the answers in one run, but that did not happen again.");
   }
 
   private HarmRule rule(Overlapped seen, Set<Order.Field> ignored) {

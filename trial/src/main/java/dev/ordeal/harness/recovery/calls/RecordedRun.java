@@ -229,7 +229,10 @@ public final class RecordedRun implements CallTaps.Listener {
     heldReply = Optional.empty();
   }
 
-  /** Releases all that is held, and ends the requests that were detached or sent again. */
+  /**
+   * Releases the held reply and the waiting requests, and ends the requests that were detached or
+   * sent again.
+   */
   public synchronized void release() {
     releaseReply();
     holdRequests(false);

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides whether an order of requests explains what they have got when they overlapped. Every
- * application has harmless differences, so the answers to the overlapping requests count only by
- * their results and ids. Their values count in the requests that follow.
+ * Decides whether an order of requests explains the answers to an overlap. Every application has
+ * harmless differences, so the answers to the overlapping requests count only by their results and
+ * ids. Their values count in the requests that follow.
  *
  * @param plain the runs without a copy
  * @param varying the values that change from run to run
@@ -52,7 +52,10 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
         && ofTests(plain).isEmpty();
   }
 
-  /** Returns what this order does not explain. An answer that it lacks is no evidence. */
+  /**
+   * Returns the harms that this order does not explain. A request that it never reached is not
+   * compared.
+   */
   public List<Harm> against(Order order) {
     if (order.runs().stream().anyMatch(run -> run.copy().isEmpty())) {
       return List.of();
@@ -263,11 +266,13 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
                     each ->
                         each.size() == 1
                             && each.get(0).matches("-?\\d{1,5}(?:\\.\\d{1,2})?|true|false|null"));
-    // One at a time, the second of two twins has changed nothing, and now it has.
+    // One at a time, the second of two twins has changed nothing, and now it has moved a count.
     boolean isDoneTwice =
         seen.step().isTwin()
             && !isRead(seen.step().request())
-            && isAsPlain(got.name(), path, alone.value(path));
+            && isAsPlain(got.name(), path, alone.value(path))
+            && isNumber(value)
+            && !value.equals(List.of("0"));
     return byValue(
         isDoneTwice ? Kind.ACCEPTED_TWICE : kindOfWrongData(),
         got.name(),

@@ -18,7 +18,7 @@ public final class OverlapOrder {
   private static final int MOST_WRITES = 8;
 
   private enum Rank {
-    /** The request acts on what it has just read: it checks and then writes, or fills a cache. */
+    /** The request checks and then writes, or reads and then fills a cache. */
     READ_THEN_WRITE,
     /** It reads what the other request writes, or its calls have no names. */
     SAME_DATA,

@@ -244,6 +244,17 @@ class HarmRuleTests {
   }
 
   @Test
+  void later_answers_tell_a_write_that_is_done_twice_from_one_that_is_lost() {
+    tests("POST /members", "GET /members");
+    usually("204", "200 [{'id': ?}]");
+    alone("204", "204", "200 [{'id': 1}]");
+
+    assertThat(harmOf("204", "204", "200 [{'id': 2}, {'id': 3}]")).contains(Kind.ACCEPTED_TWICE);
+    assertThat(harmOf("204", "204", "200 []")).contains(Kind.LOST_UPDATE);
+    assertThat(harmOf("204", "204", "302 /login")).contains(Kind.LOST_UPDATE);
+  }
+
+  @Test
   void old_data_after_a_write_is_harm_and_its_value_is_not_quoted() {
     tests("GET /note", "PUT /note {\"text\": \"a new secret\"}", "GET /note");
     until = 1;
