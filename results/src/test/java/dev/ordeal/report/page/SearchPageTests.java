@@ -39,7 +39,8 @@ class SearchPageTests {
                 "",
                 List.of(),
                 List.of(),
-                ""),
+                "",
+                List.of()),
             new RunStore(store).create("shop", Instant.EPOCH));
 
     page.write();
