@@ -34,6 +34,9 @@ final class Dispatcher {
   private static final Set<ServiceFault> BEFORE_FIRST_STARTS =
       EnumSet.of(ServiceFault.OUTAGE, ServiceFault.FAILOVER, ServiceFault.KILL);
 
+  /** Until then they also leave this many copies to the other cells. */
+  private static final int LEAST_FOR_CELLS = 2;
+
   /** More broken calls than these leak enough to empty most pools. */
   private static final int MOST_EARLIER_CALLS = 40;
 
@@ -105,12 +108,22 @@ final class Dispatcher {
   }
 
   private boolean mayBeginFirstStart() {
-    return planner.all().filter(each -> each.isFirstStart() && each.hasBegun()).count()
-            < cheapStarts
+    long forCells = capacity - copies.stream().filter(this::isKeptFromCells).count();
+    return (planner.all().filter(each -> each.isFirstStart() && each.hasBegun()).count()
+                < cheapStarts
+            && forCells > LEAST_FOR_CELLS)
         || planner
             .waitingForCopy()
             .noneMatch(
                 each -> BEFORE_FIRST_STARTS.contains(each.fault().cell().orElseThrow().fault()));
+  }
+
+  private boolean isKeptFromCells(Copy copy) {
+    return copy.state() != Copy.State.ENDING
+        && (isControl(copy)
+            || copy.hasHadCalls()
+            || copy.isOfFirstStart()
+            || copy.trial().filter(trial -> trial.question().isSuspected()).isPresent());
   }
 
   int capacity() {
