@@ -118,7 +118,12 @@ class MissedEffectTests {
     assertThat(answer)
         .isEqualTo(
             new Answer(
-                200, List.of("note", "7", "note", "7", "note", "7", "note", "7"), true, true));
+                200,
+                "",
+                answer.body(),
+                List.of("note", "7", "note", "7", "note", "7", "note", "7"),
+                true,
+                true));
     assertThat(Answer.isInterim(Traffic.bytes(hints))).isTrue();
     assertThat(Answer.of(Traffic.bytes(head.formatted("zstd") + packed)).orElseThrow().isRead())
         .isFalse();
