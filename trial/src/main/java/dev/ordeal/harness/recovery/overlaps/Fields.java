@@ -3,7 +3,7 @@ package dev.ordeal.harness.recovery.overlaps;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.util.ArrayList;
@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 
 /** Reads a body of JSON or of a form as values by their paths, such as {@code notes[].title}. */
 final class Fields {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Other keys may be values, such as ids, which differ between runs and must not be stored. */
   private static final Pattern PLAIN_KEY = Pattern.compile("[A-Za-z_$@\\[\\]-]{1,30}");
@@ -35,7 +34,7 @@ final class Fields {
    */
   static Optional<SortedMap<String, List<String>>> ofJson(String body) {
     try {
-      JsonNode root = JSON.readTree(body.getBytes(ISO_8859_1));
+      JsonNode root = Json.JSON.readTree(body.getBytes(ISO_8859_1));
       SortedMap<String, List<String>> all = new TreeMap<>();
       add(all, "", root);
       all.values().forEach(Collections::sort);

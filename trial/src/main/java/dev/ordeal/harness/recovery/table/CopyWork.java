@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 
 /**
  * The work of one copy: it turns the machine's jobs into the steps of the copy's trial, and what
- * the check tells into events. Only {@link #obey} is called outside of the copy's thread.
+ * the check tells into events. Only {@link #obey} and {@link #isUnfit} are called outside of the
+ * copy's thread.
  */
 public final class CopyWork implements Coordinator {
   private final Command.Launch launch;
@@ -36,6 +37,7 @@ public final class CopyWork implements Coordinator {
   private boolean tookEffect;
   private boolean hasStarted;
   private boolean hasRunTests;
+  private volatile boolean isUnfit;
 
   CopyWork(Command.Launch launch, Consumer<Event> events) {
     this.launch = launch;
@@ -125,6 +127,11 @@ public final class CopyWork implements Coordinator {
     return results.stream().reduce((earlier, later) -> later);
   }
 
+  /** Returns whether its tests have proved unfit. The machine hears that only after its removal. */
+  boolean isUnfit() {
+    return isUnfit;
+  }
+
   boolean hasRunTests() {
     return hasRunTests;
   }
@@ -142,6 +149,7 @@ public final class CopyWork implements Coordinator {
     if (event instanceof CopyEvent.Decided decided) {
       results.add(decided.result());
       tookEffect |= decided.tookEffect();
+      isUnfit = decided.result().outcome().isUnfit();
       return;
     }
     hasStarted |= event instanceof CopyEvent.Started;

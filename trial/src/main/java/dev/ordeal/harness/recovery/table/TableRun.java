@@ -139,7 +139,7 @@ public final class TableRun {
 
   /** The first copy may end meanwhile, and the answer then matters no more. */
   private void askFirstCopy(SlowAnswer answer) {
-    Copy first = works.keySet().iterator().next();
+    CopyWork first = works.values().iterator().next();
     place.inThread(
         () -> {
           try {
@@ -151,10 +151,10 @@ public final class TableRun {
         });
   }
 
-  private void whileRuns(Copy copy, Runnable task) {
+  private void whileRuns(CopyWork work, Runnable task) {
     loop.execute(
         () -> {
-          if (copy.state() != Copy.State.ENDING) {
+          if (work.launch().copy().state() != Copy.State.ENDING && !work.isUnfit()) {
             task.run();
           }
         });
