@@ -73,7 +73,7 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
 
   private List<Harm> ofTests(Order order) {
     List<Harm> harms = new ArrayList<>();
-    boolean hasConflict = false;
+    boolean hasConflict = seen.later().stream().anyMatch(each -> each.reading().isRateLimit());
     boolean isSameSoFar = true;
     for (Answered each : seen.during()) {
       Optional<Reading> alone = order.reading(each.name());
@@ -92,7 +92,7 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
               .isPresent();
     }
     if (hasConflict) {
-      return harms; // A write was honestly refused, so what follows cannot be compared.
+      return harms; // After an honest refusal or a rate limit, the rest cannot be compared.
     }
     for (Answered each : seen.later()) {
       order.reading(each.name()).ifPresent(alone -> harms.addAll(ofLater(each, alone)));

@@ -182,6 +182,10 @@ public record Reading(
         .toList();
   }
 
+  boolean isRateLimit() {
+    return status.equals(OptionalInt.of(429));
+  }
+
   List<String> value(String path) {
     return values.getOrDefault(path, List.of());
   }

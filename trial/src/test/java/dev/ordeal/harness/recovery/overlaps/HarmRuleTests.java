@@ -271,6 +271,7 @@ class HarmRuleTests {
     assertThat(harmOf("200 {'text': 'a mix'}", old, "200", fresh.replace("10:01", "10:02")))
         .isEmpty();
     assertThat(harmOf("404", old, "200", fresh)).isEmpty();
+    assertThat(harmOf(old, old, "200", "429", FAILS)).isEmpty();
   }
 
   @Test
