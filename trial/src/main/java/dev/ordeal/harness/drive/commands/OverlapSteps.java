@@ -173,8 +173,7 @@ final class OverlapSteps {
       return sound;
     }
     Optional<Overlapped> second = overlap(step).or(() -> overlap(step));
-    // These runs are as slow as the overlap, so that a time-out or an expiry is not taken for a
-    // race.
+    // These runs are as slow as the overlap, so a time-out or an expiry is not taken for a race.
     List<Order> tried = new ArrayList<>();
     Set<Order.Field> ignored = new HashSet<>(varying);
     for (Place place : places) {

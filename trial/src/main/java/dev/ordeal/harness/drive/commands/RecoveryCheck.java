@@ -59,9 +59,7 @@ final class RecoveryCheck {
   /** When the tests first passed. An interrupted start counts as a fault until then. */
   private long readyNanos;
 
-  /**
-   * The result of an overlap that has not been judged yet. It has seen to it that the tests pass.
-   */
+  /** The result of an overlap that is still to be judged. It needs no further run of the tests. */
   private Optional<RecoveryResult> ofOverlap = Optional.empty();
 
   private long lateNanos;
@@ -239,7 +237,10 @@ final class RecoveryCheck {
         calls.orElseThrow().take(step, patience == Patience.FIRST_LOOK ? 1 : 3);
     coordinator.tell(new CopyEvent.Overlapped(ended.fate(), ended.waiting()));
     boolean isSpoiled = ended.fate() == OverlapFate.LEFT_DATA || ended.fate() == OverlapFate.STUCK;
-    boolean isClear = patience == Patience.FIRST_LOOK ? !isSpoiled : ended.fate().hasVerdict();
+    boolean isClear =
+        patience == Patience.FIRST_LOOK
+            ? !isSpoiled
+            : ended.fate() == OverlapFate.SOUND || ended.finding().isPresent();
     // A later step must not be blamed for a crash.
     List<Observation.Exit> exits = runs.newExits();
     ended.finding().ifPresent(finding -> evidence.add(finding, beganNanos, exits));
