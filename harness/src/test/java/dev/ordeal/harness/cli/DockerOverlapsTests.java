@@ -83,6 +83,17 @@ class DockerOverlapsTests {
   }
 
   @Test
+  void a_service_with_one_worker_gets_one_line() throws IOException {
+    stack.useScript(PLANTED.resolve("call-test.sh"));
+
+    assertEnds(
+        stack.explore(
+            PlantedFront.command("correct"), "", Stream.of("--nemesis=overlaps", "--threads=1")),
+        2,
+        "serves only one at a time");
+  }
+
+  @Test
   void no_write_gets_a_copy_if_only_reads_may_be_repeated() throws IOException {
     assertEnds(
         search("planted", "--nemesis=overlaps", "--set=traffic=reads"),

@@ -76,6 +76,7 @@ final class OverlapSteps {
   private final Set<Order.Field> varying = new HashSet<>();
   private Order plain = new Order("not sent", List.of());
   private int hits;
+  private boolean wasCopyQueued;
 
   /** Learns from three runs that have passed. */
   OverlapSteps(
@@ -113,6 +114,7 @@ final class OverlapSteps {
    */
   Ended take(Overlap step, int tries) {
     hits = 0;
+    wasCopyQueued = false;
     try {
       Optional<Overlapped> first = Optional.empty();
       boolean isKnown =
@@ -120,6 +122,10 @@ final class OverlapSteps {
               && !map.find(step.request()).orElseThrow().calls().isEmpty();
       for (int left = isKnown ? tries : 0; left > 0 && first.isEmpty(); left--) {
         first = overlap(step);
+      }
+      if (wasCopyQueued) {
+        return without(
+            OverlapFate.QUEUED, "The service did not begin with the copy before its original.");
       }
       return first
           .map(this::judge)
@@ -247,6 +253,7 @@ final class OverlapSteps {
   private Optional<Overlapped> overlap(Overlap step) {
     SteppedRun run = new SteppedRun(stack, recorder, map, usual, Optional.of(step.call()));
     Optional<Overlapped> seen = run.overlap(step);
+    wasCopyQueued = run.isCopyQueued();
     hits += seen.isPresent() ? 1 : 0;
     RunAnswers answers = seen.map(Overlapped::answers).orElseGet(run::answers);
     awaitPass(answers, answers.hasServerError() ? OverlapFate.STUCK : OverlapFate.LEFT_DATA);

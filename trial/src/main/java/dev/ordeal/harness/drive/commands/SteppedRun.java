@@ -44,6 +44,7 @@ final class SteppedRun {
   private Optional<RunAnswers.SentCopy> copy = Optional.empty();
   private Optional<Call.Request> waiting = Optional.empty();
   private boolean isHolding;
+  private boolean isCopyQueued;
   private long heldNanos;
 
   /**
@@ -78,7 +79,8 @@ final class SteppedRun {
 
   /** Takes an overlap, and returns how it went if the copy was held. */
   Optional<Overlapped> overlap(WalkStep.Overlap step) {
-    boolean isMet = stopBefore(step.from()) && sendCopy(step.request());
+    boolean isMet =
+        stopBefore(step.from()) && sendCopy(step.request(), SECOND + patienceNanos(step.request()));
     boolean isInOrder = isMet && stopAfter(step.until());
     release();
     finish();
@@ -95,7 +97,7 @@ final class SteppedRun {
    */
   RunAnswers alone(Call.Request request, Optional<Call.Request> after, long pauseNanos) {
     if (after.map(this::stopAfter).orElseGet(() -> stopBefore(request))) {
-      sendCopy(request);
+      sendCopy(request, LONGEST_ANSWER_NANOS);
       stack.sleepUntil(stack.now() + pauseNanos);
     }
     release();
@@ -149,10 +151,7 @@ final class SteppedRun {
   private Optional<TestRequest> awaitNext() {
     BooleanSupplier hasNews = () -> !ended.isEmpty() || run.waitingRequest().isPresent();
     if (isHolding && latest.isPresent()) {
-      long untilNanos =
-          latestNanos
-              + BLOCKED_NANOS
-              + 3 * map.find(latest.get().name()).map(OverlapMap.Entry::nanos).orElse(0L);
+      long untilNanos = latestNanos + patienceNanos(latest.get().name());
       stack.poll(hasNews, untilNanos);
       if (stack.now() >= untilNanos) {
         waiting = latest.map(TestRequest::name);
@@ -167,14 +166,27 @@ final class SteppedRun {
             TestRequest.in(run).stream().filter(each -> each.last().equals(exchange)).findFirst());
   }
 
+  private long patienceNanos(Call.Request name) {
+    return BLOCKED_NANOS + 3 * map.find(name).map(OverlapMap.Entry::nanos).orElse(0L);
+  }
+
+  /** Returns whether the service has left the copy alone while it waited for the held request. */
+  boolean isCopyQueued() {
+    return isCopyQueued;
+  }
+
   private void letGo(TestRequest request) {
     latestNanos = isLatest(request.name()) ? latestNanos : stack.now();
     latest = Optional.of(request);
     run.letGo(request.last());
   }
 
-  /** Sends the copy, and returns whether it now waits for the held reply. */
-  private boolean sendCopy(Call.Request name) {
+  /**
+   * Sends the copy, and returns whether it now waits for the held reply.
+   *
+   * @param beginNanos how long its service may take to begin with it
+   */
+  private boolean sendCopy(Call.Request name, long beginNanos) {
     copy =
         TestRequest.in(run).stream()
             .filter(each -> each.name().equals(name) && each.first().isSent())
@@ -183,6 +195,15 @@ final class SteppedRun {
                 original ->
                     new RunAnswers.SentCopy(
                         original, run.resend(original.first(), recorder.resender())));
+    BooleanSupplier hasBegun =
+        () -> isCopyAnswered() || run.causesCalls(copy.orElseThrow().exchange());
+    stack.poll(hasBegun, stack.now() + beginNanos);
+    isCopyQueued = !hasBegun.getAsBoolean();
+    if (isCopyQueued) {
+      run.releaseReply();
+      run.holdRequests(false);
+      return false;
+    }
     stack.poll(() -> run.hit().isPresent() || isCopyAnswered(), stack.now() + LONGEST_ANSWER_NANOS);
     isHolding = run.hit().isPresent();
     latest = Optional.empty();

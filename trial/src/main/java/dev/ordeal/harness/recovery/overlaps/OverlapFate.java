@@ -4,6 +4,8 @@ package dev.ordeal.harness.recovery.overlaps;
 public enum OverlapFate {
   /** Its call did not come, or its request did not wait for the reply. */
   NOT_MET,
+  /** Its service has not begun with the copy, perhaps because it has only one worker. */
+  QUEUED,
   /** Its request cannot be sent twice, even one at a time. */
   ONE_TIME_TOKEN,
   /** The tests no longer pass, as when they stumble over what an interrupted run has left. */

@@ -34,6 +34,9 @@ final class OverlapQueue {
   /** Each copy on which the tests no longer pass costs a start. */
   private static final int MOST_SPOILED = 2;
 
+  /** A busy machine may also delay a copy, but not this often. */
+  private static final int MOST_QUEUED = 3;
+
   private final Optional<UnaryOperator<List<Overlap>>> share;
   private final Consumer<Command> output;
   private final List<Overlap> waiting = new ArrayList<>();
@@ -147,6 +150,14 @@ final class OverlapQueue {
         if (ended.fate() == OverlapFate.LEFT_DATA) {
           note(
               "some overlaps are left out, since the tests no longer passed after a request had been sent twice");
+        }
+      }
+      case QUEUED -> {
+        if (fates.values().stream().noneMatch(OverlapFate::hasVerdict)
+            && (waiting.isEmpty()
+                || Collections.frequency(fates.values(), OverlapFate.QUEUED) >= MOST_QUEUED)) {
+          leaveOut(any -> true);
+          note("no requests are overlapped, since the service serves only one at a time");
         }
       }
       case NOT_MET, SEEN_ONCE -> {}
