@@ -29,6 +29,11 @@ public record Call(
     return new Call(in, caller, dependency, name, place);
   }
 
+  /** Returns its services and its name, without its place. */
+  public Call kind() {
+    return at(Optional.empty(), 1);
+  }
+
   public Pair pair() {
     return new Pair(caller, dependency);
   }

@@ -77,7 +77,7 @@ public record MadeUpStack(
     /** A run of the tests that fails leaves data on which all later runs fail. */
     TESTS_LEAVE_DATA(Truth.NO_VERDICT),
     FLAKY_TESTS(Truth.FLAKY),
-    /** It has the requests of {@link MadeUpRaces}, each of which waits for the lock of another. */
+    /** It serves the requests of {@link MadeUpRaces} under one lock. */
     LOCKS_ROWS(Truth.SOUND),
     /**
      * It refuses a write whose row has changed since it was read, and fills its cache only if none
@@ -89,7 +89,7 @@ public record MadeUpStack(
     FAILS_ON_CONFLICT(Truth.RACES),
     LOSES_UPDATE(Truth.RACES),
     CACHES_OLD_DATA(Truth.RACES),
-    /** Its reads share a connection, and each writes back what it has read, as with a session. */
+    /** Its reads share a connection, and each stores its record again, like a rolling session. */
     WRITES_BACK(Truth.RACES);
 
     private final Truth truth;

@@ -236,10 +236,10 @@ final class RecoveryCheck {
     OverlapSteps.Ended ended =
         calls.orElseThrow().take(step, patience == Patience.FIRST_LOOK ? 1 : 3);
     coordinator.tell(new CopyEvent.Overlapped(ended.fate(), ended.waiting()));
-    boolean isSpoiled = ended.fate() == OverlapFate.LEFT_DATA || ended.fate() == OverlapFate.STUCK;
+
     boolean isClear =
         patience == Patience.FIRST_LOOK
-            ? !isSpoiled
+            ? !ended.fate().spoilsCopy()
             : ended.fate() == OverlapFate.SOUND || ended.finding().isPresent();
     // A later step must not be blamed for a crash.
     List<Observation.Exit> exits = runs.newExits();

@@ -68,7 +68,7 @@ final class SteppedRun {
 
   private RecordedRun.Fault holding(Call held) {
     AtomicInteger count = new AtomicInteger();
-    Call kind = held.at(Optional.empty(), 1);
+    Call kind = held.kind();
     return new RecordedRun.Fault(
         CallFault.HOLD_REPLY,
         call ->

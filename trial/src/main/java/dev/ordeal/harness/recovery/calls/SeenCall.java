@@ -34,7 +34,7 @@ public final class SeenCall implements CallTaps.Observer {
 
   /** Returns its services and its name, without its place. */
   public Call kind() {
-    return inRun.at(Optional.empty(), 1);
+    return inRun.kind();
   }
 
   Optional<Call> inRequest() {

@@ -140,14 +140,17 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
                         .isPresent());
   }
 
+  private static String resultWords(Answered got, Reading alone) {
+    return "%s got %s; one at a time, %s"
+        .formatted(got.name().words(), got.reading().words(), alone.words());
+  }
+
   private Harm byResult(Kind kind, Answered got, Reading alone) {
     return new Harm(
         kind,
         got.name(),
         Optional.empty(),
-        Optional.of(
-                "%s got %s; one at a time, %s"
-                    .formatted(got.name().words(), got.reading().words(), alone.words()))
+        Optional.of(resultWords(got, alone))
             .filter(any -> seen.step().isLate() || !got.name().equals(seen.step().request())));
   }
 
@@ -233,9 +236,7 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
   /** Compares the answers to a request that has come after the overlap. */
   private List<Harm> ofLater(Answered got, Reading alone) {
     if (!got.is(alone.result())) {
-      String words =
-          "%s got %s; one at a time, %s"
-              .formatted(got.name().words(), got.reading().words(), alone.words());
+      String words = resultWords(got, alone);
       Kind kind =
           switch (got.reading().result()) {
             case SERVER_ERROR -> Kind.SERVER_ERROR;

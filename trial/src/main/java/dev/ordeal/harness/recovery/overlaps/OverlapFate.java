@@ -17,6 +17,11 @@ public enum OverlapFate {
   SEEN_ONCE,
   HARMFUL;
 
+  /** Returns whether the tests no longer pass on this copy of the stack. */
+  public boolean spoilsCopy() {
+    return this == LEFT_DATA || this == STUCK;
+  }
+
   public boolean hasVerdict() {
     return compareTo(SOUND) >= 0;
   }

@@ -26,7 +26,7 @@ public record RunAnswers(List<Answered> tests, Optional<Answered> copy, Optional
     }
   }
 
-  /** A copy that has been sent, and the request of which it is one. */
+  /** A request of the tests, and the exchange of its copy. */
   public record SentCopy(TestRequest original, Exchange exchange) {}
 
   /** Reads a run that has ended, beside the requests of a run that has passed. */

@@ -90,8 +90,7 @@ final class OverlapQueue {
 
   /** Estimates how long the first looks will go on. Each takes about two runs of the tests. */
   Duration timeLeft(Baseline first) {
-    Duration needed =
-        Duration.ofNanos(2 * first.runNanos()).multipliedBy(takesMore ? waiting.size() : 0);
+    Duration needed = Duration.ofNanos(2 * first.runNanos()).multipliedBy(waiting.size());
     return takesMore ? Collections.min(List.of(needed, BUDGET.minus(spent))) : Duration.ZERO;
   }
 
@@ -142,10 +141,7 @@ final class OverlapQueue {
         note("requests with a token that is valid only once are not overlapped");
       }
       case LEFT_DATA, STUCK -> {
-        long spoiled =
-            fates.values().stream()
-                .filter(List.of(OverlapFate.LEFT_DATA, OverlapFate.STUCK)::contains)
-                .count();
+        long spoiled = fates.values().stream().filter(OverlapFate::spoilsCopy).count();
         leaveOut(spoiled < MOST_SPOILED ? isOfRequest : any -> true);
         if (ended.fate() == OverlapFate.LEFT_DATA) {
           note(
@@ -181,8 +177,7 @@ final class OverlapQueue {
   }
 
   private static boolean hasSameRead(Overlap one, Overlap other) {
-    return one.call().name().contains(" ")
-        && one.call().at(Optional.empty(), 1).equals(other.call().at(Optional.empty(), 1));
+    return one.call().name().contains(" ") && one.call().kind().equals(other.call().kind());
   }
 
   private void leaveOut(Predicate<Overlap> which) {
