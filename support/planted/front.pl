@@ -6,6 +6,7 @@
 #   limits    answers 502, and refuses a note that is written too often, and all after it
 #   wary      does the same, but only for notes that are new after one has gone missing
 #   locked    answers 502, and leaves a lock in the store that refuses all further writes
+#   resigns   answers 502, and refuses all further requests once a mail has failed after the first
 # These answer 502 as well, and differ in how they start or stop:
 #   slow      takes 200 ms, and exits at its stop signal      drains   takes as long, and finishes first
 #   locks     migrates under a lock that a kill leaves behind  unlocks  migrates in spite of that lock
@@ -18,7 +19,7 @@
 #   reports   as needs, and also for each error
 use IO::Socket::INET;
 my ($variant, $mails) = @ARGV;
-my ($connections, $is_locked, $has_missed, %later, %writes, %old) = (5);
+my ($connections, $is_locked, $has_missed, $has_mailed, %later, %writes, %old) = (5);
 $SIG{PIPE} = 'IGNORE';
 $SIG{ALRM} = sub { die "timed out\n" };
 
@@ -37,7 +38,10 @@ sub store {
 }
 
 sub mail {
-  my $service = IO::Socket::INET->new('mail.example.test:8025') or return 0;
+  my $service = IO::Socket::INET->new('mail.example.test:8025');
+  $is_locked ||= $variant eq 'resigns' && $has_mailed && !$service;
+  $service or return 0;
+  $has_mailed = 1;
   print $service "to $_[0] by mail.example.test\n";
   return scalar <$service>;
 }

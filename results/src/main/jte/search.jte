@@ -15,7 +15,7 @@
     <table class="cards">
     <thead><tr><th>Service</th>@for(var fault : table.faults())<th>${fault}</th>@endfor</tr></thead>
     <tbody>
-    @for(var service : table.services())
+    @for(var service : table.services(table.faults()))
         <tr>
         <th scope="row">${service}</th>
         @for(var fault : table.faults())

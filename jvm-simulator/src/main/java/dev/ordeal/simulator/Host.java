@@ -108,6 +108,15 @@ public final class Host {
     }
   }
 
+  /**
+   * Does the same for a time in which its programs would have kept working. Child processes wake up
+   * first, or a parent that watches their heartbeats would take them for dead.
+   */
+  public void skipTime(long nanos) {
+    kernel().ifPresent(HostKernel::restParents);
+    jumpClock(nanos);
+  }
+
   /** Sets the date at which the simulation began, in whole seconds, before any program starts. */
   public void setBeginning(Instant date) {
     clock.setBeginning(date);

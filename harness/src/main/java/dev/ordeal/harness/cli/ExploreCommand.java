@@ -80,7 +80,8 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--kubernetes",
       paramLabel = "DIR",
-      description = "Manifests, a kustomization or a Helm chart to run on Kubernetes.")
+      description =
+          "Manifests, kustomizations or Helm charts to run on Kubernetes, separated by commas. An entry without:KIND, without:NAME or without:KIND/NAME leaves objects out.")
   private String manifests;
 
   @Option(

@@ -60,7 +60,7 @@ final class RecheckCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       description =
-          "Number of runs (default: as when it was saved, and at least 40; on Docker, 3).")
+          "Number of runs (default: as when it was saved, and at least 40; on Docker, 3 to 10).")
   private Integer runs;
 
   @Option(
@@ -114,7 +114,8 @@ final class RecheckCommand implements Callable<Integer> {
       Optional<StackReplay> real = onDocker();
       if (real.isPresent()) {
         heartbeat.setStatus("still running the scenario on " + real.get().place());
-        return real.get().recheck(Objects.requireNonNullElse(runs, StackReplay.RECHECKS));
+        int usual = StackReplay.rechecksOf(StackReplay.text(path, Optional.empty()).orElseThrow());
+        return real.get().recheck(Objects.requireNonNullElse(runs, usual));
       }
       ScenarioFile known = read();
       int atOnce =

@@ -57,6 +57,7 @@ final class SettingsHelp {
               Row.of(StackSettings.WRITE),
               Row.of(StackSettings.LIST),
               Row.of(StackSettings.READ),
+              Row.of(StackSettings.ACTION),
               Row.withDefault(ofTests("allow-doubles")),
               new Row(
                   "jobs", "NAMES", "Compose services that run once and exit, such as migrations"),

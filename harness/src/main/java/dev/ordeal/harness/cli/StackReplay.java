@@ -12,6 +12,7 @@ import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.search.Recheck;
+import dev.ordeal.harness.search.ScenarioFile;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.walk.WalkStep;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +31,24 @@ import java.util.stream.Stream;
  */
 record StackReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean json) {
   /** Each takes minutes. */
-  static final int RECHECKS = 3;
+  private static final int RECHECKS = 3;
+
+  private static final int MOST_RECHECKS = 10;
+  private static final double LUCK = 0.01;
+
+  /**
+   * Returns how many runs must pass, which is more if the scenario has failed only now and then.
+   */
+  static int rechecksOf(String text) {
+    double passes =
+        ScenarioFile.countIn(text)
+            .map(count -> 1 - (double) count.failed() / count.runs())
+            .orElse(0.0);
+    return IntStream.range(RECHECKS, MOST_RECHECKS)
+        .filter(runs -> Math.pow(passes, runs) < LUCK)
+        .findFirst()
+        .orElse(MOST_RECHECKS);
+  }
 
   /** Returns the text of a scenario file, or of the scenario of a run. */
   static Optional<String> text(Path path, Optional<String> compose) throws IOException {

@@ -93,6 +93,7 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
             WalkStep.Move.WORD,
             WalkStep.FailDns.WORD,
             WalkStep.Recreate.WORD,
+            WalkStep.JumpClocks.WORD,
             WalkStep.InterruptStart.WORD,
             WalkStep.Way.VANISH.fault())
         .contains(json.get("fault"))) {

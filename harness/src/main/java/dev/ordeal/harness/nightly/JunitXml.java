@@ -233,7 +233,7 @@ public final class JunitXml {
         switch (cell.state()) {
           case RECOVERED, VALID, CRASH -> Optional.empty();
           case NOT_TRIED, NO_EFFECT, NO_VERDICT, UNTESTED -> Optional.of("skipped");
-          case UNCLEAR, SUSPECTED -> Optional.of("error");
+          case UNCLEAR, SUSPECTED, COMMAND_IN_VAIN -> Optional.of("error");
           case DOWNTIME, TWICE, NEVER, LOST, INVALID -> Optional.of(failedOrKnown(search));
         };
     Optional<Diagnosis> diagnosis = cell.diagnoses().stream().findFirst();

@@ -170,7 +170,7 @@ class ActionTests {
   void the_summary_of_a_stack_begins_with_its_table_and_its_pages_name_services() throws Exception {
     TestEngine.engine();
     Needs.jdk25(SimulatorJvm::find);
-    Path compose = Path.of("../samples/recovery/compose.yml").toRealPath();
+    Path compose = Path.of("../support/counter/compose.yml").toRealPath();
     Files.writeString(
         directory.resolve("n.yml"),
         """

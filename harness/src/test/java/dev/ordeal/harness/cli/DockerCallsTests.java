@@ -52,7 +52,7 @@ class DockerCallsTests {
 
   @Test
   void honest_errors_pass_and_each_call_is_listed_in_its_request() throws IOException {
-    assertEnds(search("correct"), 0, "calls  5 broken in 2 requests: no failure", "nothing found");
+    assertEnds(search("correct"), 0, "calls  9 broken in 2 requests: no failure", "nothing found");
 
     assertThat(stack.record().calls())
         .extracting(CallRow::title)

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Searches {@code samples/recovery} on Docker with several copies, and tests on the host. */
+/** Searches {@code support/counter} on Docker with several copies, and tests on the host. */
 @Tag("recovery")
 @Tag("nightly")
 class DockerCopiesTests {
-  private static final String BUGGY = "../samples/recovery/compose.yml";
-  private static final String FIXED = BUGGY + ",../samples/recovery/fixed.yml";
+  private static final String BUGGY = "../support/counter/compose.yml";
+  private static final String FIXED = BUGGY + ",../support/counter/fixed.yml";
   private static final String ONE_COPY = "Ordeal uses one copy of the stack, since ";
 
   @TempDir private Path folder;

@@ -99,6 +99,35 @@ class DockerEgressTests {
 
   @Test
   @Tag("nightly")
+  void a_service_outside_that_the_tests_need_gets_an_outage_and_nothing_else() throws IOException {
+    assertEnds(
+        search("correct, needs", "--nemesis=kill", "--share=mail.example.test"),
+        0,
+        "nothing found");
+
+    assertThat(stack.record().recovery().stream().filter(cell -> cell.service().startsWith("mail")))
+        .singleElement()
+        .satisfies(
+            cell -> {
+              assertThat(cell.service() + " " + cell.fault())
+                  .isEqualTo("mail.example.test:8025 outage");
+              assertThat(cell.state()).isEqualTo(RecoveryCell.State.RECOVERED);
+            });
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_front_that_gives_up_on_the_outside_fails_its_outage() throws IOException {
+    assertEnds(
+        search("resigns, needs", "--nemesis=kill", "--stop-after=1"),
+        1,
+        "FAILED  front does not recover after mail.example.test:8025 cannot be reached");
+    assertEnds(
+        stack.run("recheck", stack.scenarioIn("new").toString(), "--runs=1"), 1, "still fails");
+  }
+
+  @Test
+  @Tag("nightly")
   void reads_that_lead_outside_only_during_a_fault_are_stopped() throws IOException {
     Result result =
         search(

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Searches {@code samples/recovery} on Docker, with one copy. {@code .ci/ways-in} has the way from
- * a failure to its recheck.
+ * Searches {@code support/counter} on Docker, with one copy. {@code .ci/ways-in} has the way from a
+ * failure to its recheck.
  */
 @Tag("recovery")
 class DockerSearchTests {
-  private static final String BUGGY = "../samples/recovery/compose.yml";
-  private static final String FIXED = BUGGY + ",../samples/recovery/fixed.yml";
+  private static final String BUGGY = "../support/counter/compose.yml";
+  private static final String FIXED = BUGGY + ",../support/counter/fixed.yml";
 
   @TempDir private Path folder;
 

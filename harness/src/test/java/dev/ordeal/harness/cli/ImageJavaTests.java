@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +40,9 @@ class ImageJavaTests {
 
   @AutoClose private static final TrialSimulator SIMULATOR = new TrialSimulator();
 
-  @TempDir private Path folder;
+  /** After a failure, the runs in it have the steps of two runs that differ. */
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path folder;
 
   /** A path that both the machine and the container have. */
   @TempDir private Path both;
@@ -95,7 +98,17 @@ class ImageJavaTests {
     return run(compose, mode, "pause app");
   }
 
+  /** Fails with the first step that differs, if a second run of the seed is not like the first. */
+  private Run runTwice(Path compose) throws Exception {
+    return run(compose, ImageJava.HOSTED, "pause app", Map.of(SimEnvironment.TWICE, true));
+  }
+
   private Run run(Path compose, ImageJava mode, String steps) throws Exception {
+    return run(compose, mode, steps, Map.of());
+  }
+
+  private Run run(Path compose, ImageJava mode, String steps, Map<String, Object> settings)
+      throws Exception {
     String text =
         """
         target test-commands compose="%s" services="app" client-services="app" tests="app: sh /app/tests"
@@ -108,7 +121,12 @@ class ImageJavaTests {
     Scenario read = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
     TrialResult result =
         ScenarioTrial.store(
-            read.with(read.plan().change().store(folder.resolve("runs")).plan()),
+            read.with(
+                read.plan()
+                    .change()
+                    .environmentSettings(settings)
+                    .store(folder.resolve("runs"))
+                    .plan()),
             SIMULATOR,
             TrialListener.NONE);
     List<String> log =
@@ -141,7 +159,7 @@ class ImageJavaTests {
         """
                 .formatted(both, FileProbe.class.getName()));
 
-    Run hosted = run(compose, ImageJava.HOSTED);
+    Run hosted = runTwice(compose);
 
     assertThat(hosted.result().remarks())
         .anyMatch(note -> note.contains("FileProbe ran on JDK 25"));
@@ -154,7 +172,7 @@ class ImageJavaTests {
       assertThat(left).containsExactlyInAnyOrderElementsOf(planted);
     }
     assertThat(Files.readAttributes(planted.get(1), stamp)).isEqualTo(before);
-    assertThat(run(compose, ImageJava.HOSTED).result().trace()).isEqualTo(hosted.result().trace());
+    assertThat(runTwice(compose).result().trace()).isEqualTo(hosted.result().trace());
   }
 
   @Test

@@ -45,8 +45,10 @@ class KubernetesInputTests {
     String[] words = {
       "explore", "--kubernetes=" + CHART, "--context=" + PlantedChart.CONTEXT, "--store=" + folder
     };
-    assertEnds(
-        Result.inOwnJvm(Map.of("PATH", folder.toString()), words), 254, "helm cannot be started");
+    Map<String, String> noTools = Map.of("PATH", folder.toString());
+    assertEnds(Result.inOwnJvm(noTools, words), 254, "kubectl cannot be started");
+    Files.createSymbolicLink(folder.resolve("kubectl"), Path.of(shell("command -v kubectl")));
+    assertEnds(Result.inOwnJvm(noTools, words), 254, "helm cannot be started");
 
     Path config = Files.copy(Path.of(System.getenv("KUBECONFIG")), folder.resolve("config"));
     shell(
@@ -73,7 +75,63 @@ class KubernetesInputTests {
 
     Files.writeString(
         manifests.resolve("kustomization.yaml"), "{namespace: prod, resources: [all.yaml]}");
-    assertEnds(chart.explore(""), 254, "names the namespace prod");
+    Path other =
+        Files.writeString(
+            folder.resolve("other.yaml"),
+            "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: other}}");
+    chart.useManifests(Path.of(manifests + "," + other));
+    assertEnds(chart.explore(""), 254, "the manifests name the namespaces other, prod");
+  }
+
+  @Test
+  void a_missing_secret_is_named_and_can_be_copied_from_the_cluster_into_a_moved_stack()
+      throws IOException {
+    useEdited(
+        "s/- name: store$/&\\n          envFrom: [secretRef: {name: login}]/",
+        "{apiVersion: v1, kind: Namespace, metadata: {name: elsewhere}}");
+    assertEnds(
+        chart.explore(""), 2, "store-0 needs the Secret login", "--share secret/NAMESPACE/login");
+
+    shell(
+        KUBECTL
+            + "create namespace vault; "
+            + KUBECTL
+            + "-n vault create secret generic login --from-literal KEY=copied-value");
+    try {
+      assertEnds(
+          chart.explore("", "--share=secret/vault/absent"),
+          254,
+          "cannot read the Secret vault/absent");
+      assertEnds(
+          chart.explore(
+              "",
+              "--share=secret/vault/login",
+              "--services=front",
+              "--nemesis=action:check",
+              "--set=action:check=store: test ${#KEY} = 12 && echo checked >/proc/1/fd/1"),
+          0,
+          "its own namespace in place of elsewhere",
+          "store, check: ");
+    } finally {
+      shell(KUBECTL + "delete namespace --wait=false vault");
+    }
+  }
+
+  @Test
+  void a_chart_sees_the_kinds_of_the_cluster_and_its_test_may_have_a_random_name()
+      throws IOException {
+    Path copy = folder.resolve("chart");
+    shell(
+        "cp -rL %s %s; sed -i 's/name: smoke, a/name: smoke-{{ randAlpha 5 | lower }}, a/' %2$s/templates/hooks.yaml"
+            .formatted(CHART, copy));
+    Files.writeString(
+        copy.resolve("templates/check.yaml"),
+        "{{ if not (.Capabilities.APIVersions.Has \"policy/v1/PodDisruptionBudget\") }}{{ fail \"no kinds\" }}{{ end }}");
+    chart.useManifests(copy);
+    chart.useTests();
+
+    assertEnds(
+        chart.explore("", "--services=front", "--nemesis=evict"), 0, "a new pod of Job smoke-");
   }
 
   @ParameterizedTest
@@ -129,7 +187,7 @@ class KubernetesInputTests {
       assertEnds(
           chart.explore(""),
           254,
-          "ConfigMap db has the address db.live in the namespace live",
+          "ConfigMap db: data.b has the address db.live in the namespace live",
           "--share live");
     } finally {
       shell(KUBECTL + "delete namespace live");

@@ -162,23 +162,57 @@ class KubernetesSearchTests {
   }
 
   @Test
-  void an_image_without_tools_is_killed_only_with_the_right_to_add_a_container()
-      throws IOException {
+  void an_image_without_tools_loses_its_pod_unless_a_container_may_be_added() throws IOException {
     Path image =
         Files.writeString(
-            folder.resolve("Dockerfile"), "FROM debian:bookworm-slim\nRUN rm /usr/bin/prlimit\n");
+            folder.resolve("Dockerfile"),
+            "FROM debian:bookworm-slim\nRUN rm /usr/bin/prlimit /usr/bin/sh\n");
     shell(
         "docker build -q -t no-prlimit:1 - <%s && ../.ci/cluster load no-prlimit:1; docker rmi no-prlimit:1"
             .formatted(image));
     String values = "storeImage: no-prlimit:1";
 
-    assertEnds(
-        chart.explore(values, "--services=store", "--nemesis=kill-container"),
-        2,
-        "no effect *",
-        "was not killed");
+    assertThat(search(values, "store", "kill-container"))
+        .contains("nothing found", "It deleted the pod instead");
+    assertThat(chart.cell("store", "kill").text()).matches("\\d+ s, deleted \\*");
 
     chart.useContext(PlantedChart.ADMIN);
-    assertThat(search(values, "store", "kill-container")).contains("nothing found");
+    assertThat(search(values, "store", "kill-container"))
+        .contains("nothing found")
+        .doesNotContain("deleted");
+  }
+
+  /**
+   * Searches two replicas of a server that has no client but the tests, with these further keys of
+   * its pods.
+   */
+  private Result killIdle(String start, String keys) throws IOException {
+    chart.useManifests(
+        Files.writeString(
+            folder.resolve("idle.yaml"),
+            Files.readString(PlantedFront.PLANTED.resolve("idle.yaml"))
+                .replace("# START", start)
+                .replace("# KEYS", keys)));
+    return chart.explore(
+        "", "--nemesis=kill-container", "--set=traffic=off", "--set=recovery-limit=5s");
+  }
+
+  @Test
+  void an_idle_server_is_killed_and_a_sidecar_that_dies_with_it_has_not_crashed()
+      throws IOException {
+    assertEnds(killIdle("", ""), 0, "nothing found");
+    assertThat(chart.cell("front", "kill").text()).matches("\\d+ s");
+
+    assertEnds(killIdle("", "shareProcessNamespace: true"), 0, "nothing found");
+    assertThat(chart.cell("front", "kill").text()).matches("\\d+ s");
+  }
+
+  @Test
+  void a_pod_that_stays_unready_behind_its_service_fails() throws IOException {
+    assertEnds(
+        killIdle("sleep 1 until mkdir '/state/lock';", "").unwrapped(),
+        1,
+        "FAILED  front does not recover after a container of front is killed",
+        "front has 1 of 2 pods ready (Readiness probe failed");
   }
 }

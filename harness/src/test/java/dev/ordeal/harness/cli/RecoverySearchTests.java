@@ -16,11 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Searches {@code samples/recovery} by the command line, and confirms its failures on Docker. */
+/** Searches {@code support/counter} by the command line, and confirms its failures on Docker. */
 @Tag("recovery")
 class RecoverySearchTests {
-  private static final String BUGGY = "../samples/recovery/compose.yml";
-  private static final String FIXED = BUGGY + ",../samples/recovery/fixed.yml";
+  private static final String BUGGY = "../support/counter/compose.yml";
+  private static final String FIXED = BUGGY + ",../support/counter/fixed.yml";
 
   @TempDir private Path folder;
 

@@ -17,11 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Searches variants of {@code samples/recovery} that invite a false pass or a false blame. */
+/** Searches variants of {@code support/counter} that invite a false pass or a false blame. */
 @Tag("recovery")
 class RecoveryVerdictTests {
-  private static final String FIXED =
-      "../samples/recovery/compose.yml,../samples/recovery/fixed.yml";
+  private static final String FIXED = "../support/counter/compose.yml,../support/counter/fixed.yml";
   private static final String WORKER =
       "worker: {image: 'debian:bookworm-slim', command: [bash, -c, 'sleep 1; %s'], restart: '%s'}";
   private static final String HEARTBEAT =

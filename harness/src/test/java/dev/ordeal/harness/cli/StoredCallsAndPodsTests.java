@@ -88,6 +88,21 @@ class StoredCallsAndPodsTests {
     assertThat(Files.readString(page)).contains(words);
   }
 
+  @Test
+  void a_report_keeps_the_quoted_log_line_also_if_its_run_has_another_name() throws IOException {
+    Path run = Release.onlyRun(FILES.resolve("call"), "table");
+    Path copy = Files.createDirectory(directory.resolve("copy"));
+    for (String file : List.of("history.jsonl", "trial.json")) {
+      Files.copy(run.resolve(file), copy.resolve(file));
+    }
+    Path page = directory.resolve("again.html");
+
+    for (Path each : List.of(run, copy)) {
+      assertThat(Result.of("report", "--output=" + page, each.toString()).exitCode()).isOne();
+      assertThat(Files.readString(page)).contains("<dt>front log</dt><dd>error: PUT failed");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"call, new", "warning, warnings", "first-start, new"})
   @Tag("recovery")

@@ -6,11 +6,14 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.drive.commands.MadeUpStack;
 import dev.ordeal.harness.drive.commands.MadeUpStack.Trait;
 import dev.ordeal.harness.drive.commands.MadeUpStack.Truth;
+import dev.ordeal.harness.nightly.JunitXml;
 import dev.ordeal.harness.recovery.table.TableProgress;
 import dev.ordeal.harness.search.ClusterSearch;
 import dev.ordeal.harness.search.MadeUpSearch;
 import dev.ordeal.harness.search.MadeUpSearch.Glance;
 import dev.ordeal.harness.search.MadeUpSearch.Start;
+import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
@@ -18,6 +21,8 @@ import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.testing.Rounds;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -49,7 +54,7 @@ class WholeSearchTests {
       MadeUpStack stack,
       int room,
       MadeUpSearch place,
-      SearchRecord record,
+      SearchPage page,
       int exitCode,
       String lastScreen) {
     static Search of(MadeUpStack stack, int room) {
@@ -61,11 +66,24 @@ class WholeSearchTests {
             stack,
             room,
             place,
-            result.page().search(),
+            result.page(),
             summary.exitCode(),
             summary.text(notes -> notes, Set.of(), Layout.ofCopies(Terminal.NONE)));
       } catch (TrialException | IOException | RuntimeException e) {
         throw new AssertionError(stack + " with room for " + room, e);
+      }
+    }
+
+    SearchRecord record() {
+      return page.search();
+    }
+
+    String junitXml() {
+      try {
+        JunitXml.write(page);
+        return Files.readString(page.path().resolveSibling("junit.xml"));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
 
@@ -77,7 +95,7 @@ class WholeSearchTests {
     }
 
     Stream<CallRow.Attempt> attempts() {
-      return record.calls().stream().flatMap(row -> row.attempts().stream());
+      return record().calls().stream().flatMap(row -> row.attempts().stream());
     }
 
     /** Returns a time before which not all cells of these columns had begun. */
@@ -102,7 +120,8 @@ class WholeSearchTests {
       return place.glances().stream()
           .flatMap(
               glance -> {
-                long minutes = Duration.ofMillis(record.millis()).minus(glance.time()).toMinutes();
+                long minutes =
+                    Duration.ofMillis(record().millis()).minus(glance.time()).toMinutes();
                 return glance.progress().left().stream()
                     .filter(
                         any ->
@@ -122,12 +141,12 @@ class WholeSearchTests {
     List<Object> outcome() {
       return List.of(
           exitCode,
-          record.recovery().stream()
+          record().recovery().stream()
               .filter(cell -> cell.state().isFailure())
               .map(cell -> cell.service() + " " + cell.fault() + " " + cell.state())
               .toList(),
           attempts().anyMatch(each -> each.state() == CallRow.State.FAILED),
-          record.warnings().stream()
+          record().warnings().stream()
               .flatMap(each -> each.diagnoses().stream())
               .map(Diagnosis::group)
               .collect(Collectors.toSet()));
@@ -231,6 +250,96 @@ class WholeSearchTests {
   }
 
   @Test
+  void each_flaw_of_the_shop_has_its_headline_and_its_fix() {
+    record Finding(String title, Diagnosis.Symptom symptom) {}
+    Map<Trait, Finding> expected =
+        Map.of(
+            Trait.LEAKS_AT_503,
+                new Finding(
+                    "api leaks connections and does not recover after a call from api to db gets 503",
+                    Diagnosis.Symptom.LEAKS_CONNECTIONS),
+            Trait.KEEPS_429,
+                new Finding(
+                    "api does not recover after a call from api to db gets 429",
+                    Diagnosis.Symptom.KEEPS_AN_ERROR),
+            Trait.KEEPS_FAILED_KEYS,
+                new Finding(
+                    "api does not recover after a call from api to db gets 503 (GET /keys, made once after a start)",
+                    Diagnosis.Symptom.KEEPS_AN_ERROR),
+            Trait.CHARGES_TWICE,
+                new Finding(
+                    "POST /charges is done twice, since api sends it again when the reply of db is lost",
+                    Diagnosis.Symptom.A_RETRY_REPEATS_A_WRITE),
+            Trait.DIES_WITH_LOCK,
+                new Finding(
+                    "the stack does not recover after api is killed just after a call to db (SETNX, in POST /orders/*)",
+                    Diagnosis.Symptom.LEFT_HALF_DONE),
+            Trait.LOSES_JOB,
+                new Finding(
+                    "confirmed work is lost when worker is killed after a call to db",
+                    Diagnosis.Symptom.LOST_WORK),
+            Trait.GIVES_UP_ON_OUTSIDE,
+                new Finding(
+                    "api does not recover after mail.example.test:25 cannot be reached for a minute",
+                    Diagnosis.Symptom.NEEDS_A_RESTART),
+            Trait.STAYS_WITH_OLD_PRIMARY,
+                new Finding(
+                    "api does not recover after the action switchover",
+                    Diagnosis.Symptom.MISSES_A_CHANGE_OF_ITS_SERVER));
+    holds(
+        stack -> expected.containsKey(stack.trait()),
+        search -> {
+          Finding right = expected.get(search.stack().trait());
+          List<Diagnosis> found =
+              search.record().failures().stream()
+                  .flatMap(each -> each.diagnoses().stream())
+                  .toList();
+          return found.size() == 1
+              && found.get(0).title().startsWith(right.title())
+              && found.get(0).symptom() == right.symptom();
+        });
+  }
+
+  @Test
+  void a_sound_shop_gets_every_fault_and_a_host_outside_only_an_outage() {
+    holds(
+        stack -> stack.is(Trait.SHOP) || stack.is(Trait.OPENS_BREAKER),
+        search ->
+            search
+                        .attempts()
+                        .filter(CallRow.Attempt::wasBroken)
+                        .map(CallRow.Attempt::fault)
+                        .distinct()
+                        .count()
+                    == CallFault.values().length
+                && !search.lastScreen().contains("does not recover")
+                && search.record().recovery().stream()
+                    .filter(
+                        cell ->
+                            cell.service().startsWith("mail") || cell.fault().equals("switchover"))
+                    .map(cell -> cell.fault() + " " + cell.state())
+                    .sorted()
+                    .toList()
+                    .equals(List.of("outage RECOVERED", "switchover RECOVERED")));
+  }
+
+  @Test
+  void an_action_that_fails_or_changes_nothing_shows_its_output_and_is_no_pass() {
+    holds(
+        is(Truth.IN_VAIN),
+        search ->
+            search.exitCode() == 2
+                && search.log().contains("db, switchover: no effect")
+                && search.junitXml().matches("(?s).*name=\"db, switchover\"[^>]*>\\s*<error .*")
+                && !search.log().contains("suspected: db, switchover")
+                && Result.unwrapped(search.lastScreen())
+                    .contains(
+                        search.stack().is(Trait.ACTION_FAILS)
+                            ? "no such replica"
+                            : "printed this: OK"));
+  }
+
+  @Test
   void a_lock_or_an_honest_conflict_is_tried_and_passes() {
     holds(
         stack -> stack.is(Trait.LOCKS_ROWS) || stack.is(Trait.REFUSES_CONFLICTS),
@@ -293,8 +402,19 @@ class WholeSearchTests {
                 && Result.unwrapped(search.lastScreen())
                         .lines()
                         .filter(line -> line.contains("The tests never pass again"))
+                        .filter(line -> line.contains("The db log has: ERROR: that name is taken"))
                         .count()
                     == 1);
+  }
+
+  @Test
+  void damage_that_needs_a_request_under_way_is_told_from_leftovers_of_the_tests() {
+    holds(
+        stack -> stack.is(Trait.TORN_BY_OUTAGE),
+        search ->
+            search.exitCode() == 1
+                && search.log().contains("no restart helped; repeating it")
+                && (search.room() == 1 || search.log().contains("confirmed: ")));
   }
 
   @Test

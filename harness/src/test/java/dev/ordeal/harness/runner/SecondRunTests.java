@@ -7,12 +7,16 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SecondRunTests {
+  @TempDir private Path store;
+
   private static final List<String> FIRST = List.of("1 s n1 main", "2 s n2 main", "3 s n1 timer");
 
   @Test
@@ -20,7 +24,9 @@ class SecondRunTests {
     TrialPlan plan = plan();
     Trace trace = SimulatedTrial.of(plan).trace();
 
-    assertThat(SecondRun.of(plan, TrialScript.of(plan), trace, List.of(), List.of()).difference())
+    assertThat(
+            SecondRun.of(plan, TrialScript.of(plan), trace, List.of(), List.of(), store)
+                .difference())
         .isEmpty();
   }
 
@@ -35,7 +41,8 @@ class SecondRunTests {
                     TrialScript.of(plan),
                     new Trace("0123456789abcdef", 1),
                     List.of(),
-                    List.of())
+                    List.of(),
+                    store)
                 .difference())
         .hasValue("not repeatable from its seed: a second run had another trace");
   }

@@ -17,6 +17,8 @@ import dev.ordeal.report.Availability;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Rounds;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -98,7 +100,7 @@ class SimulatedProgramTests {
   }
 
   @Test
-  void twice_fails_a_valid_trial_that_its_seed_does_not_repeat() {
+  void twice_fails_a_valid_trial_that_its_seed_does_not_repeat() throws IOException {
     TrialPlan plan =
         plan("none")
             .change()
@@ -111,6 +113,10 @@ class SimulatedProgramTests {
     assertThatThrownBy(() -> Trial.run(plan, TrialListener.NONE))
         .isInstanceOf(TrialException.class)
         .hasMessageStartingWith("not repeatable from its seed: a second run parted at step");
+    Path run = store.resolve("program/latest");
+    assertThat(Files.readAllLines(run.resolve("steps-1.txt")))
+        .isNotEmpty()
+        .isNotEqualTo(Files.readAllLines(run.resolve("steps-2.txt")));
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -23,7 +24,10 @@ import java.util.stream.Collectors;
 record MadeUpTarget(List<Service> services, Optional<TestSuite> suite) implements RealStack {
   static MadeUpTarget of(MadeUpStack stack) {
     List<Service> services = new ArrayList<>();
-    for (String name : List.of("api", "db", "cache").subList(0, stack.hasCache() ? 3 : 2)) {
+    for (String name :
+        stack.trait().isOfShop()
+            ? List.of("api", "db", "worker")
+            : List.of("api", "db", "cache").subList(0, stack.hasCache() ? 3 : 2)) {
       List<String> dependencies =
           stack.hasFirstStart() && name.equals("api") ? List.of("db") : List.of();
       services.add(
@@ -49,7 +53,13 @@ record MadeUpTarget(List<Service> services, Optional<TestSuite> suite) implement
                     Optional.empty(),
                     false,
                     "your command on this machine judges recovery")
-                .with(Optional.empty(), Optional.of(items).filter(any -> stack.hasItems()))));
+                .with(Optional.empty(), Optional.of(items).filter(any -> stack.hasItems()))
+                .withActions(
+                    new TreeMap<>(
+                        stack.trait().isOfShop()
+                            ? Map.of(
+                                "switchover", new TestSuite.Command("db", List.of("switchover")))
+                            : Map.of()))));
   }
 
   @Override

@@ -88,6 +88,7 @@ public final class HostKernel extends Kernel {
   private long firstCallNanos = Long.MAX_VALUE;
   private long callsAtStart;
   private Optional<ThreadStall> stall = Optional.empty();
+  private long parentsRestUntil;
   private Optional<EntryScript> entryScript = Optional.empty();
 
   /** The calls of the process whose crash or exit is the {@link #failure}. */
@@ -195,6 +196,16 @@ public final class HostKernel extends Kernel {
     } else {
       LockSupport.parkNanos(nanos);
     }
+  }
+
+  /** Lets no process that has children wake up for a second. */
+  public void restParents() {
+    parentsRestUntil = now() + TimeStruct.SECOND;
+  }
+
+  @Override
+  long restOfParentsNanos() {
+    return Math.max(0, parentsRestUntil - now());
   }
 
   @Override

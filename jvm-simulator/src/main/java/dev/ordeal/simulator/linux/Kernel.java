@@ -62,6 +62,11 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
 
   abstract void unpark(Thread thread);
 
+  /** Returns for how much longer a process that has children stays asleep after a wait. */
+  long restOfParentsNanos() {
+    return 0;
+  }
+
   /** Returns whether its simulated threads are gone, and must not be woken. */
   boolean isEnded() {
     return false;

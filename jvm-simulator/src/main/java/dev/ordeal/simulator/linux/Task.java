@@ -194,6 +194,9 @@ final class Task {
       waiting = Thread.currentThread();
       awaited = ready;
       kernel().clocks().park(deadline);
+      while (kernel().restOfParentsNanos() > 0 && !ended && !process.children().isEmpty()) {
+        kernel().park(kernel().restOfParentsNanos());
+      }
       hasWaited = true;
       wasInterrupted |= process.isHosted() && Thread.interrupted();
       waiting = null;

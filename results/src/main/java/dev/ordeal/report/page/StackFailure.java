@@ -2,6 +2,7 @@ package dev.ordeal.report.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.ordeal.history.Event;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Resources;
 import dev.ordeal.report.RunConfiguration;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What the history of a stack with ordinary tests says about its end.
@@ -21,14 +23,17 @@ import java.util.Optional;
 record StackFailure(Optional<Diagnosis> diagnosis, String output, Optional<UserImpact> impact) {
   static StackFailure of(ReportData report) {
     List<JsonNode> results = new ArrayList<>(List.of(MissingNode.getInstance()));
-    if (report.run() != null && RunConfiguration.isOfStack(report.trial())) {
-      ReportData.readAgain(
-          report.run().history(),
-          event -> {
-            if (event.operation().f().equals("recover")) {
-              results.set(0, Json.JSON.valueToTree(event.operation().value()));
-            }
-          });
+    Consumer<Event> reader =
+        event -> {
+          if (event.operation().f().equals("recover")) {
+            results.set(0, Json.JSON.valueToTree(event.operation().value()));
+          }
+        };
+    if (report.run() == null) {
+      // A run's folder that was copied under another name is read as a plain history.
+      report.source().accept(reader);
+    } else if (RunConfiguration.isOfStack(report.trial())) {
+      ReportData.readAgain(report.run().history(), reader);
     }
     JsonNode details = results.get(0).path("details");
     return new StackFailure(

@@ -13,14 +13,28 @@ public enum CallFault {
       "reply is lost",
       Moment.AT_REPLY,
       "the connection from %s to %s was reset before the reply to %s arrived"),
-  HOLD_REPLY("reply is held", Moment.FROM_REPLY_ON, "%s got no reply from %s for %s");
+  HOLD_REPLY("reply is held", Moment.FROM_REPLY_ON, "%s got no reply from %s for %s"),
+  ANSWER_503(
+      "gets 503",
+      Moment.AT_CALL,
+      "%s got a page with status 503 in place of the reply of %s to %s"),
+  ANSWER_429(
+      "gets 429",
+      Moment.AT_CALL,
+      "%s got status 429 with Retry-After in place of the reply of %s to %s"),
+  KILL_CALLER(
+      "caller dies",
+      Moment.AFTER_CALL,
+      "%s was killed and started again, just after %s had got %s");
 
   /** When the fault acts on its call. */
   public enum Moment {
     AT_CALL,
     AT_REPLY,
     /** It lasts until the caller gives up, or Ordeal ends it. */
-    FROM_REPLY_ON
+    FROM_REPLY_ON,
+    /** The call takes effect, and no later one of its caller does. */
+    AFTER_CALL
   }
 
   private final String heading;
@@ -44,6 +58,11 @@ public enum CallFault {
 
   public boolean isLasting() {
     return moment == Moment.FROM_REPLY_ON;
+  }
+
+  /** Returns whether it is an answer of HTTP/1, which no other call can get. */
+  public boolean isErrorAnswer() {
+    return this == ANSWER_503 || this == ANSWER_429;
   }
 
   /** Says what it has done to a call. */

@@ -53,7 +53,14 @@ public record Diagnosis(
     ACCEPTED_TWICE,
     LOST_UPDATE,
     OLD_DATA_AFTER_A_WRITE,
-    SERVER_ERROR_IN_AN_OVERLAP;
+    SERVER_ERROR_IN_AN_OVERLAP,
+    LEAKS_CONNECTIONS,
+    KEEPS_AN_ERROR,
+    A_RETRY_REPEATS_A_WRITE,
+    LEFT_HALF_DONE,
+    BREAKS_WHEN_TIME_PASSES,
+    MISSES_A_CHANGE_OF_ITS_SERVER,
+    A_POD_STAYS_UNREADY;
 
     public String heading() {
       return Phrases.capitalized(name().toLowerCase(Locale.ROOT).replace('_', ' '));

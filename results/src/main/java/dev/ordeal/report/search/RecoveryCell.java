@@ -42,6 +42,8 @@ public record RecoveryCell(
   public enum State {
     NOT_TRIED,
     NO_EFFECT,
+    /** The user's own fault has failed, or has changed nothing. */
+    COMMAND_IN_VAIN,
     NO_VERDICT,
     RECOVERED,
     /** The checker of a target or of test commands found nothing. */
@@ -103,6 +105,7 @@ public record RecoveryCell(
         switch (state) {
           case RECOVERED -> time() + (detail.isEmpty() ? "" : ", " + detail);
           case NEVER -> state.name();
+          case COMMAND_IN_VAIN -> "no effect";
           case DOWNTIME, INVALID -> detail.toUpperCase(Locale.ROOT);
           case LOST, TWICE -> state.name() + " " + wrongItems + " of " + items;
           default -> state.name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -24,8 +24,21 @@ public record RecoveryTable(List<RecoveryCell> cells) {
   /** The only column in which a job has a cell. */
   public static final String FIRST_START = "first start";
 
+  /** The column in which the clocks jump. */
+  public static final String DAY = "a day";
+
   public List<String> services() {
     return cells.stream().map(RecoveryCell::service).distinct().toList();
+  }
+
+  /** Returns the rows that have a cell in these columns, or all rows if there is no column. */
+  public List<String> services(List<String> faults) {
+    return services().stream()
+        .filter(
+            service ->
+                faults.isEmpty()
+                    || faults.stream().anyMatch(fault -> cell(service, fault).isPresent()))
+        .toList();
   }
 
   /** Returns the columns in which a cell was tried. */
@@ -57,7 +70,7 @@ public record RecoveryTable(List<RecoveryCell> cells) {
   public List<List<String>> rows(List<String> faults, Function<RecoveryCell, String> words) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(Tried.both(List.of("service"), faults));
-    for (String service : services()) {
+    for (String service : services(faults)) {
       rows.add(
           Tried.both(
               List.of(service),
@@ -72,7 +85,7 @@ public record RecoveryTable(List<RecoveryCell> cells) {
 
   private long servers() {
     return cells.stream()
-        .filter(each -> !each.fault().equals(FIRST_START))
+        .filter(each -> each.fault().equals("outage"))
         .map(RecoveryCell::service)
         .distinct()
         .count();
@@ -88,6 +101,13 @@ public record RecoveryTable(List<RecoveryCell> cells) {
   /** Returns how many of the cells that a pass needs were not tried. */
   public long missing() {
     return needed().stream().filter(each -> each.state() == State.NOT_TRIED).count();
+  }
+
+  /** Returns whether a search may end at its usual time. It goes on for a pass, and for the day. */
+  public boolean mayEnd() {
+    return missing() == 0
+        && cells.stream()
+            .noneMatch(each -> each.fault().equals(DAY) && each.state() == State.NOT_TRIED);
   }
 
   /** Says how long a search would need, if it took this long and cells are {@link #missing}. */
@@ -117,7 +137,7 @@ public record RecoveryTable(List<RecoveryCell> cells) {
                 each ->
                     each.state() == State.NO_VERDICT
                         || (each.state() == State.NO_EFFECT && MAIN_FAULTS.contains(each.fault())))
-        || count(State.UNCLEAR) + count(State.SUSPECTED) > 0
+        || count(State.UNCLEAR) + count(State.SUSPECTED) + count(State.COMMAND_IN_VAIN) > 0
         || (count(State.UNTESTED) > 0 && count(State.UNTESTED) == servers());
   }
 

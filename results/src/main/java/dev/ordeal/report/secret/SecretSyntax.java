@@ -47,7 +47,7 @@ final class SecretSyntax {
 
   private static final Pattern HARMLESS_NAME =
       Pattern.compile(
-          "^(OLD)?PWD$|(?i:(file|path|dir|ur[il]|endpoint|name|type|class|mode|method|provider|encryption|ttl|timeout"
+          "^(OLD)?PWD$|^action:|(?i:(file|path|dir|ur[il]|endpoint|name|type|class|mode|method|provider|encryption|ttl|timeout"
               + "|initial.cluster.token|(partition|routing|primary|shard|sort|public|per)[-_.]?key)$)");
 
   private static final Pattern NO_VALUE =

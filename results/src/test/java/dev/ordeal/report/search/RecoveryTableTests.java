@@ -39,4 +39,21 @@ class RecoveryTableTests {
     assertThat(new RecoveryTable(List.of(cell("db", db, 0), cell("web", web, 0))).isDoubtful())
         .isEqualTo(isDoubtful);
   }
+
+  @Test
+  void a_row_is_left_out_if_its_only_column_is() {
+    RecoveryCell day = new RecoveryCell("whole stack", "a day", State.NOT_TRIED, 0, "");
+
+    assertThat(new RecoveryTable(List.of(cell("db", State.RECOVERED, 500), day)).rows())
+        .containsExactly(List.of("service", "outage"), List.of("db", "1 s"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pause, true", "a day, false", "kill, false"})
+  void a_search_goes_on_for_the_main_faults_and_the_day(String untried, boolean mayEnd) {
+    RecoveryCell waiting = new RecoveryCell("db", untried, State.NOT_TRIED, 0, "");
+
+    assertThat(new RecoveryTable(List.of(cell("db", State.RECOVERED, 0), waiting)).mayEnd())
+        .isEqualTo(mayEnd);
+  }
 }

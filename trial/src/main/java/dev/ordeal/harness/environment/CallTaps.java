@@ -5,7 +5,8 @@ import java.util.Optional;
 
 /**
  * Sees the TCP calls that the services of a stack receive, and can break them. A call is what a
- * client sends on a new connection, or after a reply. Its bytes are as secret as a password.
+ * client sends on a new connection, after a reply, or after a pause. Its bytes are as secret as a
+ * password.
  *
  * <p>This type is internal.
  */
@@ -55,8 +56,16 @@ public interface CallTaps {
     /** Hears a part of a recorded reply. Of any other, it hears without bytes that it has begun. */
     default void answered(byte[] bytes) {}
 
-    /** Hears that one end has closed the connection of a recorded or held call. */
+    /**
+     * Hears that one end has closed the connection of a call that is recorded, held, or answered
+     * with an error.
+     */
     default void closed(boolean byCaller) {}
+
+    /** Returns whether it must still hear that after the taps have got another listener. */
+    default boolean awaitsClose() {
+      return false;
+    }
   }
 
   /** What to do with a call, and who follows it. */
@@ -72,6 +81,14 @@ public interface CallTaps {
      * @param caller empty if the call is a request of the tests
      */
     Decision heard(Handle call, Optional<String> caller, byte[] beginning);
+
+    /**
+     * Hears that a reply begins whose call has waited while a later call has come, as a worker's
+     * call waits for a job.
+     */
+    default Decision heardAtReply(Handle call, String caller, byte[] beginning) {
+      return Decision.PASS;
+    }
   }
 
   /**

@@ -56,6 +56,7 @@ public interface Containers {
    * @param exitCode how its last process ended; meaningless while it runs
    * @param crashes describes each time that it has ended by itself with an error
    * @param isHealthy whether it has a health check, and the latest one has passed
+   * @param unready says why some of its pods get no requests
    */
   record Status(
       String service,
@@ -63,7 +64,19 @@ public interface Containers {
       long upNanos,
       int exitCode,
       List<String> crashes,
-      boolean isHealthy) {}
+      boolean isHealthy,
+      Optional<String> unready) {
+    /** Creates the state of a container outside of Kubernetes. */
+    public Status(
+        String service,
+        Life life,
+        long upNanos,
+        int exitCode,
+        List<String> crashes,
+        boolean isHealthy) {
+      this(service, life, upNanos, exitCode, crashes, isHealthy, Optional.empty());
+    }
+  }
 
   /** Returns the states of the {@link #containers}, in their order. */
   List<Status> statuses();
@@ -176,14 +189,14 @@ public interface Containers {
    *
    * @param attempts counts its tries to connect to each address, since some earlier time
    */
-  record Traffic(
+  record NetworkView(
       String service, List<String> addresses, List<Socket> sockets, Map<String, Long> attempts) {}
 
   /**
    * Looks at all containers whose network can be seen. From now on, it counts the attempts to reach
    * them and these addresses.
    */
-  default List<Traffic> traffic(List<String> formerAddresses) {
+  default List<NetworkView> traffic(List<String> formerAddresses) {
     return List.of();
   }
 

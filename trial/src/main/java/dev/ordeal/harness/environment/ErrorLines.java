@@ -4,6 +4,7 @@ import dev.ordeal.report.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -82,18 +83,42 @@ public final class ErrorLines {
    * for the line that announces it.
    */
   public static List<Containers.LogEntry> errorsIn(List<Containers.LogEntry> log) {
-    List<Containers.LogEntry> errors = new ArrayList<>();
+    return entriesIn(log, ErrorLines::plainErrors, /* withTracebacks= */ true);
+  }
+
+  /** Returns a log without its errors and tracebacks. The entries may hold secrets. */
+  public static List<Containers.LogEntry> othersIn(List<Containers.LogEntry> log) {
+    return entriesIn(
+        log,
+        part ->
+            part.stream()
+                .filter(
+                    each ->
+                        each.text().length() <= LONGEST
+                            && !isError(each.text())
+                            && !FRAME.matcher(each.text().strip()).find())
+                .toList(),
+        /* withTracebacks= */ false);
+  }
+
+  private static List<Containers.LogEntry> entriesIn(
+      List<Containers.LogEntry> log,
+      UnaryOperator<List<Containers.LogEntry>> choice,
+      boolean withTracebacks) {
+    List<Containers.LogEntry> chosen = new ArrayList<>();
     int free = 0;
     for (Traceback each : Tracebacks.in(log.stream().map(Containers.LogEntry::text).toList())) {
       Optional<String> quote = each.quote();
       int heading = quote.isPresent() ? each.from() - 1 : each.from();
-      errors.addAll(plainErrors(log.subList(free, Math.max(free, heading))));
+      chosen.addAll(choice.apply(log.subList(free, Math.max(free, heading))));
       long nanos = log.get(each.from()).nanos();
-      quote.ifPresent(text -> errors.add(new Containers.LogEntry(nanos, text)));
+      quote
+          .filter(any -> withTracebacks)
+          .ifPresent(text -> chosen.add(new Containers.LogEntry(nanos, text)));
       free = each.to();
     }
-    errors.addAll(plainErrors(log.subList(free, log.size())));
-    return errors;
+    chosen.addAll(choice.apply(log.subList(free, log.size())));
+    return chosen;
   }
 
   private static List<Containers.LogEntry> plainErrors(List<Containers.LogEntry> log) {

@@ -128,6 +128,11 @@ public interface RealStack extends ServicesTarget {
   /** Says how its copies differ from its files. */
   List<String> changes();
 
+  /** Returns whether the pods of a service are replaced when its template changes. */
+  default boolean hasRollingUpdate(String service) {
+    return true;
+  }
+
   /** Returns how many services need this one. */
   int dependents(String service);
 

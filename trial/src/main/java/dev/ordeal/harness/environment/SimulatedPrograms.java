@@ -25,6 +25,11 @@ public interface SimulatedPrograms {
    */
   default void retransmit() {}
 
+  /** Moves the clocks of all hosts ahead, including those of the tests and the jobs. */
+  default void jumpClocks(long nanos) {
+    throw new UnsupportedOperationException("this needs a Compose file");
+  }
+
   /** Makes the next question for the leaders go to the nodes, however recent the last one was. */
   void forgetLeaders();
 

@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
+import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.FittingWorkloads;
@@ -142,9 +143,13 @@ public record ExplorationSpace(
     if (RealStack.hostOf(target).isPresent()) {
       boolean hasPods = RealStack.of(target).orElseThrow().hasPods();
       List<String> columns =
-          Stream.concat(
-                  ServiceFault.of(hasPods).map(ServiceFault::fault),
-                  Stream.of(CALLS, OVERLAPS).filter(any -> !hasPods))
+          Stream.of(
+                  ServiceFault.of(hasPods)
+                      .filter(each -> each != ServiceFault.DAY)
+                      .map(ServiceFault::fault),
+                  Stream.of(CALLS, OVERLAPS).filter(any -> !hasPods),
+                  RecoveryTrials.actionsOf(target).stream().map(ActionFault::word))
+              .flatMap(some -> some)
               .distinct()
               .toList();
       List<String> named =

@@ -60,7 +60,9 @@ public final class RecoveryStrategy implements Strategy {
                 && space.isPlanned()
                 && space.faults().contains(ServiceFault.KILL.fault()));
     return fits
-        ? Optional.of(RecoveryTrials.of(space.target(), ServiceFault.needing(askedFaults(space))))
+        ? Optional.of(
+                RecoveryTrials.of(
+                    space.target(), ServiceFault.needing(askedFaults(space)), space.faults()))
             .filter(all -> !all.cells().isEmpty() || space.watchesCalls())
         : Optional.empty();
   }
@@ -101,7 +103,10 @@ public final class RecoveryStrategy implements Strategy {
         .distinct()
         .filter(isPromised)
         .filter(
-            each -> space.judge() == Judge.TESTS || !each.equals(ServiceFault.FIRST_START.fault()))
+            each ->
+                space.judge() == Judge.TESTS
+                    || !List.of(ServiceFault.FIRST_START.fault(), ServiceFault.DAY.fault())
+                        .contains(each))
         .filter(
             each ->
                 space.isGeneral()

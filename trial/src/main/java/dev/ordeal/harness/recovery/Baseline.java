@@ -29,7 +29,7 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
   }
 
   /** A start after a kill may take longer than the first one, as when it replays a log. */
-  long waitAfterRestart(String service) {
+  public long waitAfterRestart(String service) {
     return SLACK.toNanos() + 2 * startNanos.getOrDefault(service, 0L);
   }
 

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param missed a confirmed write whose effect has not come
  * @param failsWhenRepeated whether its repeated requests and runs stop the tests without a fault
  *     too
+ * @param doneTwice the run of the tests that has failed because the caller sent the call again
  */
 public record BrokenCall(
     WalkStep.BreakCall step,
@@ -31,7 +32,8 @@ public record BrokenCall(
     Optional<String> request,
     boolean waitedWithoutLimit,
     Optional<Missed> missed,
-    boolean failsWhenRepeated) {
+    boolean failsWhenRepeated,
+    Optional<Observation> doneTwice) {
   public static final Duration HOLD = Duration.ofMinutes(1);
 
   /**
@@ -40,6 +42,11 @@ public record BrokenCall(
    * @param doubt says why that does not show a loss
    */
   public record Missed(String read, Observation tests, Optional<String> doubt) {}
+
+  /** Returns the run of the tests that has shown a write to be lost or done twice. */
+  public Optional<Observation> failedRun() {
+    return doneTwice.or(() -> missed.map(Missed::tests));
+  }
 
   /** Returns the lines with which each of its findings begins. */
   List<Line> lines() {
@@ -65,28 +72,49 @@ public record BrokenCall(
 
   /** Returns what tells its lost write from other failures. */
   String causeOfLoss() {
-    return "missed effect of a call from " + step.call().caller();
+    return (doneTwice.isPresent() ? "repeated write of " : "missed effect of a call from ")
+        + step.call().caller();
   }
 
-  /** Describes its lost write. */
+  /** Describes its write, which is lost or done twice. */
   Diagnosis loss() {
     Call call = step.call();
-    Observation tests = missed.orElseThrow().tests();
-    String title =
-        step.way().moment() != CallFault.Moment.AT_CALL
-            ? "%s leaves a confirmed write incomplete when a reply of %s is lost"
-            : call.request().isPresent()
-                ? "%s confirms a write that %s never got"
-                : "%s drops confirmed work when a call to %s fails";
+    Observation tests = failedRun().orElseThrow();
     List<Line> lines = lines();
-    lines.add(new Line("then", missed.get().read() + ", even when that request was sent again"));
+    lines.add(
+        new Line(
+            "then",
+            missed
+                .map(each -> each.read() + ", even when that request was sent again")
+                .orElse(
+                    call.caller()
+                        + " sent the call again. The tests pass if its first try never arrives")));
     lines.add(
         new Line(
             "tests", ErrorLines.cause(tests.output()).orElse(tests.testError().orElseThrow())));
     return new Diagnosis(
-        title.formatted(call.caller(), call.dependency()),
-        causeOfLoss() + " " + List.of(call.dependency()),
+        titleOfLoss().formatted(call.caller(), call.dependency(), call.name()),
+        causeOfLoss() + " " + List.of(step.victim()),
         lines,
-        Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE);
+        doneTwice.isPresent()
+            ? Diagnosis.Symptom.A_RETRY_REPEATS_A_WRITE
+            : step.way() == CallFault.KILL_CALLER
+                ? Diagnosis.Symptom.LOST_WORK
+                : Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE);
+  }
+
+  private String titleOfLoss() {
+    if (doneTwice.isPresent()) {
+      return "%3$s is done twice, since %1$s sends it again when the reply of %2$s is lost";
+    }
+    return switch (step.way().moment()) {
+      case AFTER_CALL -> "confirmed work is lost when %s is killed after a call to %s";
+      case AT_REPLY, FROM_REPLY_ON ->
+          "%s leaves a confirmed write incomplete when a reply of %s is lost";
+      case AT_CALL ->
+          step.call().request().isPresent() && step.call().when() == Call.When.IN_RUN
+              ? "%s confirms a write that %s never got"
+              : "%s drops confirmed work when a call to %s fails";
+    };
   }
 }

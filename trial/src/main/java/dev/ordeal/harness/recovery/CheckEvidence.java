@@ -20,6 +20,7 @@ public record CheckEvidence(
     RecoveryResult tests,
     Optional<RecoveryRule> recovery,
     Optional<BrokenCall> call,
+    Optional<ActionRun> action,
     Optional<ItemLedger.Count> items,
     Optional<RecoveryResult> trafficHarm,
     List<String> lostReads,

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.recovery;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.environment.Containers.NetworkView;
 import dev.ordeal.harness.environment.Containers.Socket;
-import dev.ordeal.harness.environment.Containers.Traffic;
 import dev.ordeal.report.search.Diagnosis.Symptom;
 import java.util.List;
 import java.util.Optional;
@@ -15,26 +15,26 @@ import java.util.stream.Stream;
  * @param earlier the look that precedes the last by {@code nanos}
  */
 public record ConnectionChange(
-    List<Traffic> before, List<Traffic> earlier, List<Traffic> last, long nanos) {
+    List<NetworkView> before, List<NetworkView> earlier, List<NetworkView> last, long nanos) {
   /** What one service does about another. */
   record Finding(Symptom symptom, String words) {}
 
-  private static Stream<Traffic> of(List<Traffic> look, String service) {
+  private static Stream<NetworkView> of(List<NetworkView> look, String service) {
     return look.stream().filter(each -> each.service().equals(service));
   }
 
-  private static List<String> addresses(List<Traffic> look, String service) {
+  private static List<String> addresses(List<NetworkView> look, String service) {
     return of(look, service).flatMap(each -> each.addresses().stream()).toList();
   }
 
-  private static List<Socket> sockets(List<Traffic> look, String service, List<String> to) {
+  private static List<Socket> sockets(List<NetworkView> look, String service, List<String> to) {
     return of(look, service)
         .flatMap(each -> each.sockets().stream())
         .filter(each -> to.contains(each.remote().host()))
         .toList();
   }
 
-  private static long attempts(List<Traffic> look, String service, List<String> to) {
+  private static long attempts(List<NetworkView> look, String service, List<String> to) {
     return of(look, service)
         .flatMap(each -> to.stream().map(address -> each.attempts().getOrDefault(address, 0L)))
         .reduce(0L, Long::sum);
@@ -113,8 +113,8 @@ public record ConnectionChange(
    * Returns whether a client of some service has connected to another service since an earlier
    * look, at which it had no connection to that one.
    */
-  public static boolean hasMovedOn(List<Traffic> before, List<Traffic> now, String server) {
-    List<String> services = before.stream().map(Traffic::service).distinct().toList();
+  public static boolean hasMovedOn(List<NetworkView> before, List<NetworkView> now, String server) {
+    List<String> services = before.stream().map(NetworkView::service).distinct().toList();
     return services.stream()
         .filter(client -> calls(before, client, server))
         .anyMatch(
@@ -124,7 +124,7 @@ public record ConnectionChange(
   }
 
   /** The end that has opened a connection has the higher port, which the kernel has chosen. */
-  public static boolean calls(List<Traffic> look, String client, String server) {
+  public static boolean calls(List<NetworkView> look, String client, String server) {
     return sockets(look, client, addresses(look, server)).stream()
         .anyMatch(each -> each.local().port() > each.remote().port());
   }

@@ -35,7 +35,7 @@ public final class ControlRule implements Rule {
 
   @Override
   public Next after(Observation run) {
-    if (!run.exits().isEmpty()) {
+    if (!run.endings().isEmpty()) {
       return unfit(
           "A service ends without any fault: %s. If it is meant to run once and exit, name it in --set jobs."
               .formatted(run.problem()));

@@ -35,6 +35,11 @@ public interface Coordinator {
     return true;
   }
 
+  /** Returns whether the next fault may meet repeated requests, but no run of the tests. */
+  default boolean sparesTests() {
+    return false;
+  }
+
   /** Returns whether the copy begins from the data of an earlier one, which has had the set-up. */
   default boolean hasKeptData() {
     return false;

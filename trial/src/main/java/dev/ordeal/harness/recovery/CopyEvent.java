@@ -34,6 +34,9 @@ public sealed interface CopyEvent {
   /** The calls of the stack are known. It comes at each step that needs them. */
   record Learned(CallMap calls, OverlapMap requests) implements CopyEvent {}
 
+  /** A service makes these calls only once after its start. */
+  record LearnedStart(List<CallMap.Entry> calls) implements CopyEvent {}
+
   /**
    * An overlap has ended. It comes before the result of its check.
    *

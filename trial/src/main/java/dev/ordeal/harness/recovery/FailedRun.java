@@ -1,5 +1,6 @@
 package dev.ordeal.harness.recovery;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.target.ServicesTarget;
@@ -7,6 +8,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;
 import dev.ordeal.report.search.Diagnosis.Symptom;
@@ -43,7 +45,10 @@ public record FailedRun(
   private Diagnosis diagnosis(String what, List<Line> lines, Symptom symptom) {
     return new Diagnosis(
         what + " after " + ServiceFault.describe(target, steps),
-        result.cause() + " " + faulted() + (symptom == Symptom.CRASHES ? " crashes" : ""),
+        result.cause()
+            + " "
+            + ServiceFault.places(target, steps)
+            + (symptom == Symptom.CRASHES ? " crashes" : ""),
         Stream.concat(call.stream().flatMap(each -> each.lines().stream()), lines.stream())
             .toList(),
         symptom);
@@ -53,9 +58,10 @@ public record FailedRun(
    * Describes a stack that has stayed broken.
    *
    * @param healthy the services whose health checks passed at the last run before any restart
+   * @param leftOpen how many connections with an error answer the caller had not closed by then
    */
   public Diagnosis ofRecovery(
-      RecoveryRule rule, Optional<ConnectionChange> network, Set<String> healthy) {
+      RecoveryRule rule, Optional<ConnectionChange> network, Set<String> healthy, int leftOpen) {
     Observation run = rule.lastUnaided();
     Optional<String> stuck = rule.likelyStuck();
     List<Line> lines = new ArrayList<>();
@@ -68,7 +74,8 @@ public record FailedRun(
                         "%s (%s)"
                             .formatted(ErrorLines.cause(run.output()).orElse(error), rule.course()))
                 .orElse("they pass, so they do not notice this failure")));
-    run.exits().forEach(exit -> lines.add(new Line("crash", exit.words())));
+    run.exits()
+        .forEach(exit -> lines.add(new Line(exit.isUnready() ? "pods" : "crash", exit.words())));
     List<String> examined = stuck.map(List::of).orElse(List.copyOf(logs.keySet()));
     lines.addAll(
         NewErrors.lines(
@@ -76,7 +83,17 @@ public record FailedRun(
             faultNanos,
             run.endedNanos()));
     List<ConnectionChange.Finding> connections = new ArrayList<>();
-    if (stuck.isPresent() && network.isPresent()) {
+    boolean leaks =
+        leftOpen > 0
+            && stuck.isPresent()
+            && stuck.equals(brokenCall().map(step -> step.call().caller()));
+    if (leaks) {
+      connections.add(
+          new ConnectionChange.Finding(
+              Symptom.LEAKS_CONNECTIONS,
+              "%s never closed %s that had got the error answer"
+                  .formatted(stuck.get(), Phrases.count(leftOpen, "connection"))));
+    } else if (stuck.isPresent() && network.isPresent()) {
       // A fault of the stuck service itself may have hit its connections to any other.
       (faulted().equals(examined) ? logs.keySet() : faulted())
           .stream()
@@ -101,12 +118,46 @@ public record FailedRun(
       notRestarted().ifPresent(lines::add);
     }
     lines.addAll(DiscardedFiles.lines(target, discarded));
-    if (!run.exits().isEmpty()) {
+    if (!run.endings().isEmpty()) {
       symptom = Symptom.CRASHES;
+    } else if (run.testError().isEmpty() && !run.unready().isEmpty()) {
+      symptom = Symptom.A_POD_STAYS_UNREADY;
     } else if (!discarded.isEmpty() && !rule.wasRepaired()) {
       symptom = Symptom.DATA_ON_NO_VOLUME;
+    } else if (!leaks) {
+      symptom = symptomOfFault(rule.wasRepaired()).orElse(symptom);
     }
-    return diagnosis(stuck.orElse("the stack") + " does not recover", lines, symptom);
+    return diagnosis(
+        stuck.orElse("the stack") + (leaks ? " leaks connections and" : "") + " does not recover",
+        lines,
+        symptom);
+  }
+
+  private Optional<WalkStep.BreakCall> brokenCall() {
+    return steps.stream()
+        .filter(WalkStep.BreakCall.class::isInstance)
+        .map(WalkStep.BreakCall.class::cast)
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Some faults say more about the cause than the connections do. */
+  private Optional<Symptom> symptomOfFault(boolean wasRepaired) {
+    if (steps.stream().anyMatch(WalkStep.JumpClocks.class::isInstance)) {
+      return Optional.of(Symptom.BREAKS_WHEN_TIME_PASSES);
+    }
+    if (steps.stream().anyMatch(WalkStep.Act.class::isInstance)) {
+      return Optional.of(Symptom.MISSES_A_CHANGE_OF_ITS_SERVER).filter(any -> wasRepaired);
+    }
+    return brokenCall()
+        .flatMap(
+            step ->
+                step.way() == CallFault.KILL_CALLER
+                    ? Optional.of(Symptom.LEFT_HALF_DONE).filter(any -> !wasRepaired)
+                    : Optional.of(Symptom.KEEPS_AN_ERROR)
+                        .filter(
+                            any ->
+                                wasRepaired
+                                    && (step.way().isErrorAnswer() || step.restartsCaller())));
   }
 
   /** A search makes every service a node, but a single trial or a scenario may name fewer. */

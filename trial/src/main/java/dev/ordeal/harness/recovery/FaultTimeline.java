@@ -46,7 +46,7 @@ public final class FaultTimeline {
       add(nanos, services + " " + what);
     } else if (step instanceof WalkStep.Back) {
       step.nodes().forEach(node -> add(nanos, nameOf(node) + " is brought back"));
-    } else if (step instanceof WalkStep.OfPods) {
+    } else if (step instanceof WalkStep.OfPods || step.hitsNoNode()) {
       add(nanos, ServiceFault.describe(target, List.of(step)));
     } else if (step instanceof WalkStep.Fast) {
       add(nanos, "the fault ends");

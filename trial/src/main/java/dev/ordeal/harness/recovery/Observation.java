@@ -21,13 +21,36 @@ public record Observation(
     String output,
     List<Exit> exits) {
   /**
-   * A service that has ended by itself.
+   * A service that has ended by itself, or has pods that are not ready.
    *
    * @param how such as {@code exit code 1}
    */
-  public record Exit(String service, String how, boolean staysDown, boolean isError) {
+  public record Exit(String service, String how, Kind kind) {
+    /** What has become of the service. */
+    public enum Kind {
+      /** It has ended with an error, and its restart policy brings it back. */
+      CRASHED,
+      DOWN_AFTER_CRASH,
+      /** It has ended with exit code 0, as a job does. */
+      FINISHED,
+      /** It has not ended, and only lacks ready pods. */
+      UNREADY
+    }
+
+    public boolean isUnready() {
+      return kind == Kind.UNREADY;
+    }
+
+    public boolean staysDown() {
+      return kind == Kind.DOWN_AFTER_CRASH || kind == Kind.FINISHED;
+    }
+
     public String words() {
-      return service + (staysDown ? " stays down after " : " crashed with ") + how;
+      return switch (kind) {
+        case CRASHED -> service + " crashed with " + how;
+        case DOWN_AFTER_CRASH, FINISHED -> service + " stays down after " + how;
+        case UNREADY -> service + " " + how;
+      };
     }
   }
 
@@ -60,6 +83,15 @@ public record Observation(
                                 + ErrorLines.ending(output))
                     .orElse(error))
         .orElseGet(this::problem);
+  }
+
+  /** Returns the services that have ended, without those that are only not ready. */
+  public List<Exit> endings() {
+    return exits.stream().filter(each -> !each.isUnready()).toList();
+  }
+
+  List<String> unready() {
+    return exits.stream().filter(Exit::isUnready).map(Exit::service).toList();
   }
 
   List<String> down() {

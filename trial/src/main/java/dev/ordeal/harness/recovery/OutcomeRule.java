@@ -34,6 +34,12 @@ public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
       Diagnosis first = seen.warnings().get(0);
       return result.as(Outcome.WARNED, first.asWarning(), first.group(), 0, result.items());
     }
+    if (result.outcome().isPass()
+        && seen.warnings().isEmpty()
+        && seen.action().isPresent()
+        && seen.recovery().isPresent()) {
+      return seen.action().get().inVain(seen.recovery().get()).orElse(result);
+    }
     // If no restart helps, the way out that Ordeal has closed may be the cause.
     return result.outcome() == Outcome.BROKEN && !seen.wasRepaired() && seen.hasNewRefusals()
         ? RecoveryResult.of(Outcome.UNCLEAR, result.words())
@@ -42,6 +48,14 @@ public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
 
   private static RecoveryResult withCall(CheckEvidence seen, BrokenCall call) {
     RecoveryResult tests = seen.tests();
+    if (tests.outcome().isPass() && call.doneTwice().isPresent()) {
+      return tests.as(
+          Outcome.DOUBLED,
+          "Repeated write: %s.".formatted(call.loss().title()),
+          call.causeOfLoss(),
+          0,
+          0);
+    }
     if (tests.outcome().isPass()) {
       return call.missed().map(missed -> withMissed(tests, call, missed)).orElse(tests);
     }

@@ -50,7 +50,9 @@ public record RecoveryResult(
     /** The tests may fail on what their own interrupted run has left. */
     LEFTOVERS,
     /** The requests that Ordeal repeats have stopped the tests. */
-    TRAFFIC
+    TRAFFIC,
+    /** The user's command has failed, or has changed nothing. */
+    NO_EFFECT
   }
 
   /**

@@ -62,6 +62,7 @@ public final class RecoveryRule implements Rule {
   private Watch watch;
   private Optional<String> stuck = Optional.empty();
   private Phase phase = Phase.WAITING;
+  private boolean repeatsFaults = true;
 
   /**
    * Creates the rule.
@@ -90,6 +91,19 @@ public final class RecoveryRule implements Rule {
     watch = first;
   }
 
+  /**
+   * Has it believe the restart that helps, since its faults cannot be injected into this stack
+   * again.
+   */
+  public void forgoRepeat() {
+    repeatsFaults = false;
+  }
+
+  /** Returns whether a run has failed or a service has crashed since the first fault. */
+  boolean hasSeenTrouble() {
+    return !faults.crashes().isEmpty() || !allRuns().allMatch(Observation::isGood);
+  }
+
   @Override
   public Next after(Observation run) {
     watch.add(run);
@@ -97,7 +111,7 @@ public final class RecoveryRule implements Rule {
       return switch (phase) {
         case WAITING -> recovered();
         case RESTARTING_IN_TURN ->
-            restarted.equals(known.get().stream().toList())
+            !repeatsFaults || restarted.equals(known.get().stream().toList())
                 ? stuck()
                 : enter(Phase.WAITING_AGAIN, baseline.longestWait(), new RepeatFaults());
         // The stack may have healed by itself during the restart, unless that service was down.
@@ -137,6 +151,7 @@ public final class RecoveryRule implements Rule {
             .filter(watch.last().down()::contains)
             .findFirst()
             .or(() -> known.get().filter(suspects::contains))
+            .or(() -> suspects.stream().filter(watch.last().unready()::contains).findFirst())
             .orElse(suspects.get(0)));
     suspects.remove(suspect());
     return restart(Phase.RESTARTING_IN_TURN);
@@ -223,6 +238,13 @@ public final class RecoveryRule implements Rule {
     return likelyStuck().map(service -> ofStuck(service).result());
   }
 
+  /**
+   * Returns the result that the rule will give if the tests go on failing, and no restart helps.
+   */
+  public Optional<RecoveryResult> resultWithoutRepair() {
+    return isWaitingLong() ? Optional.of(noRestartHelps().result()) : Optional.empty();
+  }
+
   /** Returns whether the stack has failed for longer than most that recover, and is not helped. */
   private boolean isWaitingLong() {
     Observation last = first.last();
@@ -285,6 +307,9 @@ public final class RecoveryRule implements Rule {
     String lasting =
         (first.keepsReturning() ? "failing again and again for " : "still failing after ")
             + (seconds < 120 ? seconds + " s" : seconds / 60 + " min");
+    if (restarted.isEmpty()) {
+      return lasting;
+    }
     return lasting
         + likelyStuck()
             .map("; repaired by a restart of %s"::formatted)
@@ -322,14 +347,17 @@ public final class RecoveryRule implements Rule {
     return first.last().testError().isPresent() ? "They passed" : "The stack recovered";
   }
 
-  private Next noRestartHelps() {
+  private Done noRestartHelps() {
     if (first.keepsReturning()) {
       return failed(
           Outcome.BROKEN,
           "No recovery: " + symptom() + " No restart helped.",
           "no recovery, errors keep returning");
     }
-    if (keepsNoData || !first.last().exits().isEmpty() || failsAsAtFirst()) {
+    if (keepsNoData
+        || first.last().testError().isEmpty()
+        || !first.last().endings().isEmpty()
+        || failsAsAtFirst()) {
       return failed(
           Outcome.BROKEN,
           "No recovery: " + symptom() + " No restart helped.",
@@ -371,7 +399,7 @@ public final class RecoveryRule implements Rule {
   private String symptom() {
     Observation last = first.last();
     long seconds = (last.beganNanos() - faults.endedNanos()) / Watch.SECOND;
-    if (last.testError().isEmpty() && !last.down().isEmpty()) {
+    if (last.testError().isEmpty() && !(last.down().isEmpty() && last.unready().isEmpty())) {
       return last.problem() + ", although the tests pass.";
     }
     String what =
@@ -391,6 +419,7 @@ public final class RecoveryRule implements Rule {
     Map<String, Observation.Exit> firstOfEach = new TreeMap<>();
     Stream.concat(
             faults.crashes().stream(), first.runs().stream().flatMap(run -> run.exits().stream()))
+        .filter(exit -> !exit.isUnready())
         .forEach(exit -> firstOfEach.putIfAbsent(exit.service(), exit));
     return List.copyOf(firstOfEach.values());
   }

@@ -3,9 +3,11 @@ package dev.ordeal.harness.recovery;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.nemesis.ActionFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -30,11 +33,27 @@ public record RecoveryTrials(
   /**
    * A fault of a service. The table shows all moments of a first start as one cell.
    *
+   * @param service also a host outside, or the whole stack
    * @param call the one at which a first start is interrupted
+   * @param action the name of the user's command
    */
-  public record Cell(ServicesTarget.Service service, ServiceFault fault, OptionalInt call) {
+  public record Cell(
+      ServicesTarget.Service service,
+      ServiceFault fault,
+      OptionalInt call,
+      Optional<String> action) {
     public Cell(ServicesTarget.Service service, ServiceFault fault) {
-      this(service, fault, OptionalInt.empty());
+      this(service, fault, OptionalInt.empty(), Optional.empty());
+    }
+
+    /** Returns the outage of a host outside of the stack. */
+    public static Cell ofOutside(String address) {
+      return new Cell(row(address), ServiceFault.OUTSIDE_OUTAGE);
+    }
+
+    /** Returns the heading of its column. */
+    public String column() {
+      return action.orElse(fault.words());
     }
 
     public boolean isFirstStart() {
@@ -44,7 +63,7 @@ public record RecoveryTrials(
     public String name() {
       return service.name()
           + ", "
-          + fault.words()
+          + column()
           + (isFirstStart() ? " at call " + call.getAsInt() : "");
     }
   }
@@ -74,6 +93,28 @@ public record RecoveryTrials(
 
   private static final long MILLI = 1_000_000;
 
+  private static final ServicesTarget.Service WHOLE_STACK = row("whole stack");
+
+  /** Returns the trials of these columns, and of the user's actions that are among these faults. */
+  public static RecoveryTrials of(Target target, List<ServiceFault> columns, List<String> faults) {
+    RecoveryTrials usual = of(target, columns);
+    return usual.with(
+        actionsOf(target).stream()
+            .filter(name -> faults.contains(ActionFault.word(name)))
+            .map(
+                name ->
+                    new Cell(
+                        usual.services.stream()
+                            .filter(
+                                each -> serviceOf(target, name).equals(Optional.of(each.name())))
+                            .findFirst()
+                            .orElse(WHOLE_STACK),
+                        ServiceFault.ACTION,
+                        OptionalInt.empty(),
+                        Optional.of(name)))
+            .toList());
+  }
+
   /** Returns the trials of these columns. */
   public static RecoveryTrials of(Target target, List<ServiceFault> columns) {
     List<ServicesTarget.Service> all = ServicesTarget.servicesOf(target);
@@ -84,7 +125,10 @@ public record RecoveryTrials(
                 fault ->
                     fault == ServiceFault.FIRST_START
                         ? firstStarts(target).filter(any -> judge == Judge.TESTS)
-                        : all.stream().map(each -> new Cell(each, fault)))
+                        : fault == ServiceFault.DAY
+                            ? Stream.of(new Cell(WHOLE_STACK, fault))
+                                .filter(any -> judge == Judge.TESTS)
+                            : all.stream().map(each -> new Cell(each, fault)))
             // Walks are for the members of a cluster.
             .filter(
                 cell ->
@@ -114,7 +158,56 @@ public record RecoveryTrials(
             call ->
                 all.stream()
                     .filter(each -> hitsAll || !each.nodes().isEmpty())
-                    .map(each -> new Cell(each, ServiceFault.FIRST_START, OptionalInt.of(call))));
+                    .map(
+                        each ->
+                            new Cell(
+                                each,
+                                ServiceFault.FIRST_START,
+                                OptionalInt.of(call),
+                                Optional.empty())));
+  }
+
+  private static ServicesTarget.Service row(String name) {
+    return new ServicesTarget.Service(
+        name,
+        List.of(),
+        /* hasPeers= */ false,
+        /* startsAtBoot= */ false,
+        /* hasFixedAddress= */ false,
+        List.of(),
+        Set.of());
+  }
+
+  /**
+   * Returns the names of the user's own faults.
+   *
+   * @throws IllegalArgumentException if one has the name of another column
+   */
+  public static List<String> actionsOf(Target target) {
+    List<String> names =
+        TestSuite.of(target).stream().flatMap(suite -> suite.actions().keySet().stream()).toList();
+    for (ServiceFault column : ServiceFault.values()) {
+      if (column != ServiceFault.ACTION && names.contains(column.words())) {
+        throw new IllegalArgumentException(
+            "%s: the table has a column of that name, so choose another"
+                .formatted(ActionFault.word(column.words())));
+      }
+    }
+    return names;
+  }
+
+  /** Returns the service in which an action runs; empty if it runs on the host. */
+  static Optional<String> serviceOf(Target target, String action) {
+    return TestSuite.of(target)
+        .map(suite -> suite.actions().get(action))
+        .filter(TestSuite.InService.class::isInstance)
+        .map(check -> ((TestSuite.InService) check).service());
+  }
+
+  /** Returns the table with further cells. */
+  public RecoveryTrials with(List<Cell> more) {
+    return new RecoveryTrials(
+        services, Stream.concat(cells.stream(), more.stream()).distinct().toList(), leftOut);
   }
 
   /** Returns the cells whose faults hit a stack that runs. */
@@ -136,7 +229,7 @@ public record RecoveryTrials(
     return "the table has no %s for %s, since %s"
         .formatted(
             some.stream()
-                .map(cell -> "'" + cell.fault.words() + "'")
+                .map(cell -> "'" + cell.column() + "'")
                 .distinct()
                 .collect(Collectors.joining(" or ")),
             some.stream()
@@ -235,6 +328,9 @@ public record RecoveryTrials(
   }
 
   public List<WalkStep> steps(Cell cell) {
+    if (cell.action.isPresent()) {
+      return List.of(new WalkStep.Act(cell.action.get()));
+    }
     return cell.isFirstStart()
         ? List.of(new WalkStep.InterruptStart(cell.service.name(), cell.call.getAsInt()))
         : cell.fault.steps(cell.service, services);

@@ -10,6 +10,11 @@ import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.report.search.CallFault;
+import dev.ordeal.report.search.RecoveryTable;
+import dev.ordeal.workload.settings.Durations;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -167,7 +172,28 @@ public enum ServiceFault {
   CONTAINER_KILL(PodFault.KILL_CONTAINER, "a container of %s is killed"),
   EVICTION(PodFault.EVICT, "a pod of %s is evicted"),
   ROLLING_UPDATE(PodFault.ROLL_OUT, "%s gets a rolling update"),
-  SCALE_DOWN(PodFault.SCALE_DOWN, "%s has no pods for a minute");
+  SCALE_DOWN(PodFault.SCALE_DOWN, "%s has no pods for a minute"),
+  /**
+   * Its only cell is for the whole stack. The wait lets timers do what they would have done
+   * meanwhile.
+   */
+  DAY("clock:jump", "a day passes") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return List.of(
+          new WalkStep.JumpClocks(Duration.ofDays(1).toNanos()),
+          new WalkStep.Wait(10 * Watch.SECOND));
+    }
+  },
+  /** Its rows are hosts outside of the stack. */
+  OUTSIDE_OUTAGE("kill", "%s cannot be reached for a minute") {
+    @Override
+    List<WalkStep> steps(Service host, List<Service> all) {
+      return lasting(new WalkStep.RefuseHost(host.name()), new WalkStep.Fast());
+    }
+  },
+  /** Each command of the user is a column of its own. */
+  ACTION(ActionFault.FAMILY, "the action %s");
 
   /** The numbers of the calls at which a first start is interrupted. */
   static final List<Integer> MOMENTS = List.of(6, 24, 96, 384, 1_536);
@@ -190,7 +216,7 @@ public enum ServiceFault {
 
   /** Returns the columns of a stack with pods, or those of any other. */
   public static Stream<ServiceFault> of(boolean hasPods) {
-    return Stream.of(values()).filter(each -> PodFault.named(each.fault).isPresent() == hasPods);
+    return usual().filter(each -> PodFault.named(each.fault).isPresent() == hasPods);
   }
 
   /** Returns the fault that it needs, as on the command line. */
@@ -200,7 +226,12 @@ public enum ServiceFault {
 
   /** Returns the columns that need only these faults. */
   public static List<ServiceFault> needing(List<String> faults) {
-    return Stream.of(values()).filter(column -> faults.contains(column.fault)).toList();
+    return usual().filter(column -> faults.contains(column.fault)).toList();
+  }
+
+  /** Returns the columns whose cells follow from the services alone. */
+  private static Stream<ServiceFault> usual() {
+    return Stream.of(values()).filter(each -> each != OUTSIDE_OUTAGE && each != ACTION);
   }
 
   /** Faults that a stack is likely to survive or fail together. */
@@ -208,6 +239,7 @@ public enum ServiceFault {
     SAME_ADDRESS,
     OTHER_ADDRESS,
     FIRST_START,
+    ACTION,
     BROKEN_CALL,
     OVERLAP
   }
@@ -216,6 +248,7 @@ public enum ServiceFault {
     return switch (this) {
       case FAILOVER, NEW_ADDRESS -> Group.OTHER_ADDRESS;
       case FIRST_START -> Group.FIRST_START;
+      case ACTION -> Group.ACTION;
       default -> Group.SAME_ADDRESS;
     };
   }
@@ -224,29 +257,43 @@ public enum ServiceFault {
     return switch (this) {
       case NO_DNS -> "no DNS";
       case CONTAINER_KILL -> KILL.words();
-      case SCALE_DOWN -> OUTAGE.words();
+      case SCALE_DOWN, OUTSIDE_OUTAGE -> OUTAGE.words();
+      case DAY -> RecoveryTable.DAY;
       default -> name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
   }
 
+  public boolean isMain() {
+    return RecoveryTable.MAIN_FAULTS.contains(words());
+  }
+
   public boolean isOutage() {
-    return this == OUTAGE || this == SCALE_DOWN;
+    return this == OUTAGE || this == SCALE_DOWN || this == OUTSIDE_OUTAGE;
   }
 
   /** Says what these steps do, in words that can follow "after". */
   public static String describe(Target target, List<WalkStep> steps) {
-    List<Call> calls = brokenBy(steps).distinct().toList();
-    if (calls.size() == 1 && essentials(steps).isEmpty()) {
-      Call call = calls.get(0);
-      return "a call from %s to %s fails (%s)"
-          .formatted(call.caller(), call.dependency(), call.words());
+    List<WalkStep> own =
+        essentials(steps).stream().filter(step -> !step.equals(HALF_OF_LONG)).toList();
+    List<WalkStep.BreakCall> broken = brokenBy(steps).toList();
+    if (broken.stream().map(WalkStep.BreakCall::call).distinct().count() == 1 && own.isEmpty()) {
+      Call call = broken.get(0).call();
+      CallFault way = broken.get(broken.size() - 1).way();
+      String words =
+          way == CallFault.KILL_CALLER
+              ? "%s is killed just after a call to %s"
+              : "a call from %s to %s " + (way.isErrorAnswer() ? way.heading() : "fails");
+      return (words + " (%s)").formatted(call.caller(), call.dependency(), call.words());
     }
     if (interruptedBy(steps).findAny().isPresent() && essentials(steps).isEmpty()) {
       return FIRST_START.phrase.formatted(interruptedBy(steps).findFirst().orElseThrow());
     }
+    if (own.size() == 1 && own.get(0).hitsNoNode()) {
+      return describe(own.get(0));
+    }
     List<Service> all = ServicesTarget.servicesOf(target);
     for (Service service : all) {
-      for (ServiceFault column : values()) {
+      for (ServiceFault column : usual().toList()) {
         if (column != FIRST_START
             && column.canHit(service, all)
             && essentials(column.steps(service, all)).equals(essentials(steps))) {
@@ -258,13 +305,21 @@ public enum ServiceFault {
     return hit.isEmpty() ? "its faults" : "faults of " + String.join(" and ", hit);
   }
 
-  private static Stream<Call> brokenBy(List<WalkStep> steps) {
+  private static String describe(WalkStep step) {
+    if (step instanceof WalkStep.JumpClocks jump) {
+      return jump.nanos() == Duration.ofDays(1).toNanos()
+          ? DAY.phrase
+          : Durations.text(Duration.ofNanos(jump.nanos())) + " pass";
+    }
+    return step instanceof WalkStep.Act act
+        ? ACTION.phrase.formatted(act.name())
+        : OUTSIDE_OUTAGE.phrase.formatted(((WalkStep.RefuseHost) step).address());
+  }
+
+  private static Stream<WalkStep.BreakCall> brokenBy(List<WalkStep> steps) {
     return steps.stream()
         .flatMap(
-            step ->
-                step instanceof WalkStep.BreakCall broken
-                    ? Stream.of(broken.call())
-                    : Stream.empty());
+            step -> step instanceof WalkStep.BreakCall broken ? Stream.of(broken) : Stream.empty());
   }
 
   private static Stream<String> interruptedBy(List<WalkStep> steps) {
@@ -282,7 +337,7 @@ public enum ServiceFault {
     return all.stream()
         .anyMatch(
             service ->
-                Stream.of(values())
+                usual()
                     .anyMatch(
                         column ->
                             column.canHit(service, all)
@@ -296,7 +351,7 @@ public enum ServiceFault {
             step ->
                 step.equals(HALF_OF_LONG)
                     || !(step instanceof WalkStep.Wait
-                        || step instanceof WalkStep.OfSuite
+                        || (step instanceof WalkStep.OfSuite && !step.hitsNoNode())
                         || step instanceof WalkStep.Back
                         || step instanceof WalkStep.Fast))
         .toList();
@@ -319,8 +374,25 @@ public enum ServiceFault {
             each ->
                 !Collections.disjoint(each.nodes(), nodes)
                     || interruptedBy(steps).anyMatch(each.name()::equals)
-                    || brokenBy(steps).anyMatch(call -> call.dependency().equals(each.name())))
+                    || brokenBy(steps).anyMatch(step -> step.victim().equals(each.name()))
+                    || steps.stream()
+                        .anyMatch(
+                            step ->
+                                step instanceof WalkStep.Act act
+                                    && RecoveryTrials.serviceOf(target, act.name())
+                                        .equals(Optional.of(each.name()))))
         .map(Service::name)
+        .toList();
+  }
+
+  /**
+   * Returns what tells the findings of these steps from others: the services that they hit, and
+   * their faults of no node.
+   */
+  static List<String> places(Target target, List<WalkStep> steps) {
+    return Stream.concat(
+            hitBy(target, steps).stream(),
+            steps.stream().filter(WalkStep::hitsNoNode).map(StepText::of).distinct())
         .toList();
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.recovery;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.Call;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;
 import dev.ordeal.report.search.Diagnosis.Symptom;
@@ -69,7 +70,9 @@ public record Warnings(
   }
 
   private Optional<String> whenOf(String crashed) {
-    return call.map(each -> each.step().call())
+    return call.map(BrokenCall::step)
+        .filter(step -> step.way() != CallFault.KILL_CALLER)
+        .map(WalkStep.BreakCall::call)
         .filter(broken -> broken.caller().equals(crashed))
         .map(
             broken ->
@@ -88,7 +91,7 @@ public record Warnings(
   private Diagnosis warning(String kind, String title, List<Line> lines, Symptom symptom) {
     return new Diagnosis(
         title,
-        kind + " at a fault of " + String.join(" and ", ServiceFault.hitBy(target, steps)),
+        kind + " at a fault of " + String.join(" and ", ServiceFault.places(target, steps)),
         Stream.of(
                 call.map(BrokenCall::lines).orElse(List.of()),
                 lines,

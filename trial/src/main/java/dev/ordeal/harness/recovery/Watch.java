@@ -104,7 +104,7 @@ final class Watch {
   }
 
   boolean haveTestsRelapsed() {
-    return sinceFirstPass().anyMatch(run -> run.testError().isPresent() && run.exits().isEmpty());
+    return sinceFirstPass().anyMatch(run -> !run.isGood() && run.endings().isEmpty());
   }
 
   /**

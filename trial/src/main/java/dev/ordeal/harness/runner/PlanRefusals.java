@@ -222,6 +222,19 @@ final class PlanRefusals {
         && listed.steps().stream().anyMatch(WalkStep.OfCalls.class::isInstance)) {
       return Optional.of("calls are broken only on Docker: add --on docker");
     }
+    boolean isSimulated = plan.environment() instanceof SimEnvironment;
+    for (WalkStep step :
+        walk instanceof Walk.Listed listed ? listed.steps() : List.<WalkStep>of()) {
+      if (step.hitsNoNode() && isSimulated != step instanceof WalkStep.JumpClocks) {
+        return Optional.of(
+            "'%s' needs %s"
+                .formatted(
+                    StepText.of(step),
+                    isSimulated
+                        ? "real containers: add --on docker"
+                        : "the simulator, since real clocks cannot jump"));
+      }
+    }
 
     if (plan.environment() instanceof SimEnvironment
         && plan.workload() instanceof CommandWorkload tests

@@ -10,6 +10,10 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.Operation;
+import dev.ordeal.report.secret.Secrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -41,6 +45,7 @@ record SecondRun(Optional<String> difference, List<SentMessage> messages) {
    * @param operations those that prove the violation; may be empty
    * @param trace the trace of the first run
    * @param steps its steps, as {@link Deployment#steps} returns them
+   * @param folder gets the steps of both runs, if they differ
    * @throws TrialException if the second run is interrupted
    */
   static SecondRun of(
@@ -48,13 +53,16 @@ record SecondRun(Optional<String> difference, List<SentMessage> messages) {
       TrialScript script,
       Trace trace,
       List<String> steps,
-      List<Operation> operations)
+      List<Operation> operations,
+      Path folder)
       throws TrialException {
     try (Deployment deployment = plan.environment().launch(plan.target(), plan.cluster("again"))) {
       deployment.recordMessages();
       TrialRunner run =
           RunLoop.run(plan, script, deployment, new NoHistory(), TrialListener.NONE, ready -> {});
       if (!deployment.trace().equals(Optional.of(trace))) {
+        keep(steps, folder.resolve("steps-1.txt"));
+        keep(deployment.steps(), folder.resolve("steps-2.txt"));
         return different(
             deployment.differentAnswer(steps).orElseGet(() -> parting(steps, deployment.steps())));
       }
@@ -69,6 +77,17 @@ record SecondRun(Optional<String> difference, List<SentMessage> messages) {
         throw e;
       }
       return different("a second run failed: " + e.getMessage());
+    }
+  }
+
+  private static void keep(List<String> steps, Path file) throws TrialException {
+    try {
+      if (!steps.isEmpty()) {
+        Files.writeString(file, Secrets.masked(String.join("\n", steps)) + "\n");
+      }
+    } catch (IOException e) {
+      throw new TrialException(
+          TrialException.Kind.FAILED, "its steps differed, and cannot be written to " + file, e);
     }
   }
 

@@ -360,7 +360,8 @@ public final class TrialLifecycle {
       }
       List<String> steps = cluster.deployment().steps();
       Repetition again =
-          operations -> SecondRun.of(plan, script, trace.orElseThrow(), steps, operations);
+          operations ->
+              SecondRun.of(plan, script, trace.orElseThrow(), steps, operations, run.path());
       return new Seen(trace, again, driven.course(), remarks, clients);
     } catch (EnvironmentException e) {
       throw e.ofTrial();

@@ -6,6 +6,7 @@ import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.InjectionText;
+import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.settings.Setting;
@@ -86,6 +87,9 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
     }
     if (step instanceof WalkStep.InterruptStart) {
       return Optional.of(new Need(Kind.FAULT, "a kill at the first start"));
+    }
+    if (step.hitsNoNode()) {
+      return Optional.of(new Need(Kind.FAULT, StepText.of(step)));
     }
     if (step instanceof WalkStep.OfPods pods) {
       return Optional.of(new Need(Kind.FAULT, pods.kind().word()));

@@ -374,7 +374,7 @@ public final class ClusterSearch {
                         .filter(
                             table ->
                                 table.unfit().isPresent()
-                                    || (usual.hasPassed() && table.table().missing() == 0))
+                                    || (usual.hasPassed() && table.table().mayEnd()))
                         .isPresent())
             // A finding that looks like a known failure may still turn out to be that one.
             .until(
@@ -461,9 +461,7 @@ public final class ClusterSearch {
             && given.stopAfter() == Integer.MAX_VALUE;
     if (plan.ending() == SearchPlan.Ending.MAIN_FAULTS) {
       explorer.abortingOnce(
-          () ->
-              usual.hasPassed()
-                  && recovery.filter(table -> table.table().missing() == 0).isPresent());
+          () -> usual.hasPassed() && recovery.filter(table -> table.table().mayEnd()).isPresent());
     }
     return plan.ending() == SearchPlan.Ending.LOST_WRITE || walksFollowTable
         ? explorer.untilBothKinds()

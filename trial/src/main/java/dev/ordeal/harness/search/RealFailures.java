@@ -75,18 +75,23 @@ final class RealFailures {
     return plan.commands().recheck().apply(file, List.of());
   }
 
-  /** Adds a failure that its control has upheld. */
-  void add(Scenario scenario, TrialResult trial, List<Diagnosis> diagnoses) throws IOException {
+  /**
+   * Adds a failure that its control has upheld.
+   *
+   * @param trials how many trials of its fault have failed
+   */
+  void add(Scenario scenario, TrialResult trial, List<Diagnosis> diagnoses, Recheck.Count trials)
+      throws IOException {
     Failure failure = Failure.of(trial.violations(), trial.verdict()).orElseThrow();
     RunDirectory run = trial.run();
     list.describe(run.path(), diagnoses);
     Signature signature = signature(failure, scenario);
     Path own = run.path().resolve(FailureStore.SCENARIO);
     list.count(new SeedPath(1, List.of(0), SeedPath.Kind.CELL), signature, recheck(own));
-    run.write(
-        own,
+    String text =
         ScenarioText.of(
-            scenario.expecting(failure), diagnoses.stream().map(Diagnosis::title).toList()));
+            scenario.expecting(failure), diagnoses.stream().map(Diagnosis::title).toList());
+    run.write(own, trials.failed() == trials.runs() ? text : ScenarioFile.withCount(text, trials));
     // One service can be stuck for two reasons, and each failed cell needs its explanation.
     boolean isNewCause = causes.addAll(diagnoses.stream().map(Diagnosis::group).toList());
     if (!isNewCause && list.failing(any -> true).stream().anyMatch(signature::is)) {

@@ -23,6 +23,7 @@ import dev.ordeal.harness.recovery.table.Setup;
 import dev.ordeal.harness.recovery.table.TableMachine;
 import dev.ordeal.harness.recovery.table.TableResults;
 import dev.ordeal.harness.recovery.table.TableRun;
+import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkStep;
@@ -249,19 +250,24 @@ final class RealSearch {
     }
   }
 
+  private Scenario scenarioOf(Job.Trial trial) {
+    return scenarios.of(machine.setup(), trial, machine.results().hasRequests());
+  }
+
   /** Lists the failure or the warnings of a question, or says how to repeat an unclear one. */
   private void list(Question question) {
     RecoveryResult result = question.answer().orElseThrow().result();
     Report report = question.answer().orElseThrow().trial();
     Job.Trial trial = (Job.Trial) report.job();
     if (!result.details().warnings().isEmpty() && report.tookEffect()) {
-      warnings.add(scenarios.of(machine.setup(), trial), result, failures::accepts);
+      warnings.add(scenarioOf(trial), result, failures::accepts);
     } else if (result.outcome().isFailure() && report.provesFailure()) {
       try {
         failures.add(
-            scenarios.of(machine.setup(), trial),
+            scenarioOf(trial),
             report.run().orElseThrow(),
-            result.details().diagnoses());
+            result.details().diagnoses(),
+            new Recheck.Count(question.failedTrials(), question.trials()));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

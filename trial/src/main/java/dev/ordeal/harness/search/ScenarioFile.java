@@ -78,8 +78,7 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
   public Optional<Recheck.Count> saved() {
     Matcher line = SAVED.matcher(text);
     return line.find() && (Optional.ofNullable(line.group(3)).equals(processor()) || !hasBinaries())
-        ? Optional.of(
-            new Recheck.Count(Integer.parseInt(line.group(1)), Integer.parseInt(line.group(2))))
+        ? countIn(text)
         : Optional.empty();
   }
 
@@ -110,11 +109,25 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
                   .expectation();
     }
     Path draft = file.resolveSibling("." + file.getFileName() + ".draft");
-    Files.writeString(
-        draft,
-        "%s\n# When saved, %s runs around it failed%s.\n"
-            .formatted(rest, runs.count().words(), processor().map(" on "::concat).orElse("")));
+    Files.writeString(draft, withCount(rest, runs.count()));
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  static String withCount(String text, Recheck.Count count) {
+    return "%s\n# When saved, %s runs around it failed%s.\n"
+        .formatted(text.stripTrailing(), count.words(), processor().map(" on "::concat).orElse(""));
+  }
+
+  /** Returns the count in the text of a scenario, whichever processor it is from. */
+  public static Optional<Recheck.Count> countIn(String text) {
+    return SAVED
+        .matcher(text)
+        .results()
+        .findFirst()
+        .map(
+            line ->
+                new Recheck.Count(
+                    Integer.parseInt(line.group(1)), Integer.parseInt(line.group(2))));
   }
 
   /**

@@ -15,6 +15,7 @@ import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.HostAccess;
+import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.UpgradableTarget;
@@ -133,7 +134,7 @@ public record SpaceOptions(
     for (Map.Entry<String, String> each : settings.entrySet()) {
       if (limits.find(each.getKey()).isPresent()) {
         limits = limits.parse(each.getKey(), each.getValue());
-      } else if (names.contains(each.getKey())) {
+      } else if (names.contains(each.getKey()) || StackSettings.isAction(each.getKey())) {
         ofStack.put(each.getKey(), each.getValue());
       } else {
         throw new IllegalArgumentException(
@@ -166,6 +167,14 @@ public record SpaceOptions(
       Map<String, String> given,
       Duration startLimit,
       UnaryOperator<ExplorationSpace> settings) {
+    given.keySet().stream()
+        .filter(StackSettings::isAction)
+        .findFirst()
+        .ifPresent(
+            name -> {
+              throw new IllegalArgumentException(
+                  name + ": a fault of your own needs real containers: add --on docker");
+            });
     Target system = system(registry);
     if (SimEnvironment.runsJavaPrograms(system)) {
       WorkerHost.require();

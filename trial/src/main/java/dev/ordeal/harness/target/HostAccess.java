@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * <p>This type is internal.
  *
  * @param tests a program and its arguments; none if the tests run in a container
- * @param lines for the shell, by the names of their {@link #SETTINGS}
+ * @param lines for the shell, by the names of their {@link #SETTINGS} or actions
  * @param shared the value of {@code --share}
  * @param context the value of {@code --context}, if the stack runs in a cluster and not on Docker
  */
@@ -46,7 +46,10 @@ public record HostAccess(
     lines = new TreeMap<>(lines);
     lines
         .entrySet()
-        .removeIf(each -> !SETTINGS.contains(each.getKey()) || isInService(each.getValue()));
+        .removeIf(
+            each ->
+                !(SETTINGS.contains(each.getKey()) || StackSettings.isAction(each.getKey()))
+                    || isInService(each.getValue()));
     // The tests may print their own command line.
     Secrets.learn(tests);
     lines.values().forEach(line -> Secrets.learn(List.of(line)));

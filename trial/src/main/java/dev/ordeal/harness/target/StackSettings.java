@@ -1,5 +1,6 @@
 package dev.ordeal.harness.target;
 
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -7,6 +8,7 @@ import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -18,6 +20,9 @@ import java.util.stream.Stream;
  * <p>This type is internal.
  */
 public final class StackSettings {
+  private static final ValueType<String> COMMAND =
+      ValueType.of("COMMAND", same -> same, same -> same);
+
   public static final Setting<String> SETUP =
       text(
           "setup",
@@ -32,7 +37,55 @@ public final class StackSettings {
   public static final Setting<String> READ =
       text("read", "COMMAND", "In place of list: succeeds if the item $ID is finished");
 
+  /** Stands in the help for the settings of all actions. */
+  public static final Setting<String> ACTION = action(ActionFault.word("NAME"));
+
+  private static final String OF_ACTIONS = ActionFault.word("");
+
   private StackSettings() {}
+
+  private static Setting<String> action(String setting) {
+    return new Setting<>(
+        setting,
+        COMMAND,
+        "",
+        "On Docker or Kubernetes: a fault of your own, such as a switchover, in a service or on the host. It becomes the column NAME");
+  }
+
+  /** Returns whether a setting names a fault of the user. */
+  public static boolean isAction(String setting) {
+    return setting.startsWith(OF_ACTIONS);
+  }
+
+  /** Declares a setting for each action among some values, and gives all of these values. */
+  public static Settings withActions(Settings declared, Map<String, Object> values) {
+    Stream<Setting<?>> actions =
+        values.keySet().stream().filter(StackSettings::isAction).map(StackSettings::action);
+    return Settings.of(
+            Stream.concat(declared.declared().stream(), actions).toArray(Setting<?>[]::new))
+        .with(values);
+  }
+
+  private static SortedMap<String, TestSuite.Check> actions(
+      Settings own, HostAccess host, BiPredicate<String, String> keepsRunning) {
+    SortedMap<String, TestSuite.Check> actions = new TreeMap<>();
+    own.toJson()
+        .forEach(
+            (setting, line) -> {
+              if (isAction(setting)) {
+                String name = setting.substring(OF_ACTIONS.length());
+                if (!name.matches("[a-z][a-z0-9-]{0,29}")
+                    || line.toString().isBlank()
+                    || host.lines().getOrDefault(setting, name).isBlank()) {
+                  throw new IllegalArgumentException(
+                      setting
+                          + ": expected a name in lower case and a command, as in --set 'action:switchover=db: sh /switch.sh'");
+                }
+                actions.put(name, command(action(setting), line.toString(), host, keepsRunning));
+              }
+            });
+    return actions;
+  }
 
   /** Declares a setting that is empty by default. */
   public static Setting<String> text(String name, String label, String description) {
@@ -89,7 +142,8 @@ public final class StackSettings {
         .with(
             command.apply(SETUP),
             write.map(
-                each -> new TestSuite.Items(each, lookUps.get(0), given(own, LIST).isPresent())));
+                each -> new TestSuite.Items(each, lookUps.get(0), given(own, LIST).isPresent())))
+        .withActions(actions(own, host, keepsRunning));
   }
 
   /** Reads a command for this machine, or one of the form {@code SERVICE: COMMAND}. */

@@ -1,13 +1,17 @@
 package dev.ordeal.harness.target;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.report.secret.Secrets;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -21,6 +25,7 @@ import java.util.stream.Stream;
  * @param isOfHealth whether they are health checks and ports, which must tolerate being interrupted
  * @param note tells the user which tests these are
  * @param setup must succeed once after each fresh start, before the first run
+ * @param actions the faults of the user, by their names
  */
 public record TestSuite(
     List<Check> checks,
@@ -28,10 +33,11 @@ public record TestSuite(
     boolean isOfHealth,
     String note,
     Optional<Check> setup,
-    Optional<Items> items) {
+    Optional<Items> items,
+    SortedMap<String, Check> actions) {
   public TestSuite(
       List<Check> checks, Optional<String> ownService, boolean isOfHealth, String note) {
-    this(checks, ownService, isOfHealth, note, Optional.empty(), Optional.empty());
+    this(checks, ownService, isOfHealth, note, Optional.empty(), Optional.empty(), new TreeMap<>());
   }
 
   /**
@@ -97,13 +103,18 @@ public record TestSuite(
   }
 
   public TestSuite with(Optional<Check> first, Optional<Items> work) {
-    return new TestSuite(checks, ownService, isOfHealth, note, first, work);
+    return new TestSuite(checks, ownService, isOfHealth, note, first, work, actions);
+  }
+
+  public TestSuite withActions(SortedMap<String, Check> commands) {
+    return new TestSuite(checks, ownService, isOfHealth, note, setup, items, commands);
   }
 
   private Stream<Check> commands() {
     return Stream.of(
             checks.stream(),
             setup.stream(),
+            actions.values().stream(),
             items.stream().flatMap(each -> Stream.of(each.write(), each.lookUp())))
         .flatMap(Function.identity());
   }
@@ -127,6 +138,13 @@ public record TestSuite(
     if (checks.contains(missing)) {
       return Optional.of(
           "its tests ran on the host, and a scenario runs nothing there by itself: end the command with '-- COMMAND'");
+    }
+    for (Map.Entry<String, Check> action : actions.entrySet()) {
+      if (action.getValue().equals(missing)) {
+        return Optional.of(
+            "its action ran on the host, and a scenario runs nothing there by itself: add --set %s=COMMAND"
+                .formatted(ActionFault.word(action.getKey())));
+      }
     }
     return setup
         .filter(missing::equals)

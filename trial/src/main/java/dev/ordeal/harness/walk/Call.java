@@ -7,13 +7,34 @@ import java.util.Optional;
  *
  * <p>This type is internal.
  *
- * @param request empty for a call that belongs to no request, as a worker's does
+ * @param request empty for a call that belongs to no request
  * @param name such as {@code INSERT notes}; empty if it is encrypted or has no known words
  * @param number its place among the calls with these services and this name, in its request or else
  *     in the whole run
  */
 public record Call(
-    Optional<Call.Request> request, String caller, String dependency, String name, int number) {
+    Optional<Call.Request> request,
+    String caller,
+    String dependency,
+    String name,
+    int number,
+    Call.When when) {
+  /** What makes a service send a call. */
+  public enum When {
+    /** It works on the request, if the call has one. */
+    IN_RUN,
+    /** It is a worker, which gets no request itself and does the job that the request has left. */
+    AFTER_REQUEST,
+    /** It makes the call only once after each start. */
+    AFTER_START
+  }
+
+  /** Creates a call that its service makes in a request, or else at any time of a run. */
+  public Call(
+      Optional<Request> request, String caller, String dependency, String name, int number) {
+    this(request, caller, dependency, name, number, When.IN_RUN);
+  }
+
   /** A request of the tests, by its name and its place among those of that name. */
   public record Request(String name, int number) {
     public String words() {
@@ -29,6 +50,10 @@ public record Call(
     return new Call(in, caller, dependency, name, place);
   }
 
+  public Call with(When other) {
+    return new Call(request, caller, dependency, name, number, other);
+  }
+
   /** Returns its services and its name, without its place. */
   public Call kind() {
     return at(Optional.empty(), 1);
@@ -41,6 +66,12 @@ public record Call(
   /** Returns such as {@code SET, in POST /notes}. */
   public String words() {
     String own = name.isEmpty() ? "call " + number : name;
-    return own + request.map(each -> ", in " + each.words()).orElse(", outside of requests");
+    return own
+        + switch (when) {
+          case IN_RUN ->
+              request.map(each -> ", in " + each.words()).orElse(", outside of requests");
+          case AFTER_REQUEST -> ", after " + request.orElseThrow().words();
+          case AFTER_START -> ", made once after a start";
+        };
   }
 }

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /** The lines of a scenario that break a call, or hold it while requests overlap. */
 final class CallLines {
   static final String LEARN = "learn-calls";
+  private static final Pattern LEARN_START =
+      Pattern.compile(LEARN + " +of +(\\S+) +after +its +start");
 
   /** The words that these lines begin with. */
   static final List<String> WORDS =
@@ -24,7 +26,8 @@ final class CallLines {
       Pattern.compile(
           ("(?<fault>\\S+) +\"(?<name>[^\"]*)\"(?: +#(?<number>N))?"
                   + " +from +(?<caller>[^\\s,]+) +to +(?<dependency>[^\\s,]+)"
-                  + "(?: +in +\"(?<request>[^\"]*)\"(?: +#(?<place>N))?"
+                  + "(?<once> +after +its +start)?"
+                  + "(?: +(?<when>in|after) +\"(?<request>[^\"]*)\"(?: +#(?<place>N))?"
                   + "(?:, +or +call +(?<position>N))?)?"
                   + "(?:, +(?<span>until|during) +\"(?<until>[^\"]*)\"(?: +#(?<later>N))?)?"
                   + "(?:, +in +(?<runs>0|N) +runs)?(?:, +resent +(?<resends>N) +times)?")
@@ -41,7 +44,9 @@ final class CallLines {
               : (overlap.isLate() ? ", during " : ", until ") + of(overlap.until()));
     }
     if (!(step instanceof WalkStep.BreakCall broken)) {
-      return LEARN;
+      return step instanceof WalkStep.LearnStart start
+          ? "%s of %s after its start".formatted(LEARN, start.service())
+          : LEARN;
     }
     return broken.way().word()
         + of(broken.call())
@@ -57,7 +62,11 @@ final class CallLines {
             call.number(),
             call.caller(),
             call.dependency(),
-            call.request().map(each -> " in " + of(each)).orElse(""));
+            switch (call.when()) {
+              case IN_RUN -> call.request().map(each -> " in " + of(each)).orElse("");
+              case AFTER_REQUEST -> " after " + of(call.request().orElseThrow());
+              case AFTER_START -> " after its start";
+            });
   }
 
   private static String of(Call.Request request) {
@@ -68,6 +77,10 @@ final class CallLines {
     if (line.equals(LEARN)) {
       return new WalkStep.LearnCalls();
     }
+    Matcher start = LEARN_START.matcher(line);
+    if (start.matches()) {
+      return new WalkStep.LearnStart(start.group(1));
+    }
     Matcher form = FORM.matcher(line);
     if (line.startsWith(WalkStep.Overlap.WORD)) {
       return overlap(line, form);
@@ -76,10 +89,17 @@ final class CallLines {
         Stream.of(CallFault.values())
             .filter(each -> form.matches() && each.word().equals(form.group("fault")))
             .findFirst();
-    if (way.isEmpty() || form.group("until") != null) {
+    if (way.isEmpty()
+        || form.group("until") != null
+        || (form.group("once") != null && form.group("when") != null)) {
       throw new IllegalArgumentException(
           "expected a line such as 'drop-call \"COMMIT\" #1 from web to db in \"POST /notes\" #1', found '%s'"
               .formatted(line));
+    }
+    if (way.get().isErrorAnswer() && !form.group("name").contains(" /")) {
+      throw new IllegalArgumentException(
+          "%s needs a call in plain HTTP, such as \"GET /keys\", found \"%s\""
+              .formatted(way.get().word(), form.group("name")));
     }
     return new WalkStep.BreakCall(
         way.get(),
@@ -91,8 +111,9 @@ final class CallLines {
 
   private static WalkStep overlap(String line, Matcher form) {
     if (!form.matches()
-        || form.group("request") == null
-        || Stream.of("position", "runs", "resends").anyMatch(part -> form.group(part) != null)) {
+        || !"in".equals(form.group("when"))
+        || Stream.of("once", "position", "runs", "resends")
+            .anyMatch(part -> form.group(part) != null)) {
       throw new IllegalArgumentException(
           "expected a line such as 'overlap \"SELECT notes\" #1 from web to db in \"GET /notes/*\" #1, until \"PUT /notes/*\" #1', found '%s'"
               .formatted(line));
@@ -110,7 +131,10 @@ final class CallLines {
         form.group("caller"),
         form.group("dependency"),
         form.group("name"),
-        count(form, "number").orElse(1));
+        count(form, "number").orElse(1),
+        form.group("once") != null
+            ? Call.When.AFTER_START
+            : "after".equals(form.group("when")) ? Call.When.AFTER_REQUEST : Call.When.IN_RUN);
   }
 
   private static Optional<Call.Request> request(Matcher form, String name, String number) {

@@ -5,7 +5,9 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.TestCommand.Kind;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,15 @@ public final class CommandLines {
     if (step instanceof WalkStep.InterruptStart start) {
       return "%s %s at call %s"
           .formatted(WalkStep.InterruptStart.WORD, start.service(), start.call());
+    }
+    if (step instanceof WalkStep.Act act) {
+      return WalkStep.Act.WORD + " " + act.name();
+    }
+    if (step instanceof WalkStep.RefuseHost host) {
+      return WalkStep.RefuseHost.WORD + " " + host.address();
+    }
+    if (step instanceof WalkStep.JumpClocks jump) {
+      return WalkStep.JumpClocks.WORD + " " + TimeText.of(jump.nanos());
     }
     if (step instanceof WalkStep.WatchSuite watch) {
       return WATCH
@@ -120,7 +131,8 @@ public final class CommandLines {
     boolean fitsAnyStack =
         step instanceof WalkStep.Wait
             || step instanceof WalkStep.Back
-            || (step instanceof WalkStep.OfSuite && !(step instanceof WalkStep.OfCalls));
+            || (step instanceof WalkStep.OfSuite
+                && !(step instanceof WalkStep.OfCalls || step instanceof WalkStep.RefuseHost));
     if (isOfPods != hasPods && !fitsAnyStack) {
       return Optional.of(
           hasPods
@@ -135,6 +147,24 @@ public final class CommandLines {
             .containsAll(step.nodes())) {
       return Optional.of(
           "only a service of a Compose file can move, and not one with 'ipv4_address'");
+    }
+    if (step instanceof WalkStep.Act act
+        && TestSuite.of(target)
+            .filter(suite -> !suite.actions().containsKey(act.name()))
+            .isPresent()) {
+      return Optional.of(
+          "this step needs the setting %s in the line 'stack'"
+              .formatted(ActionFault.word(act.name())));
+    }
+    if (step instanceof WalkStep.LearnStart start
+        && ServicesTarget.nodesOf(target, start.service()).isEmpty()) {
+      return Optional.of(
+          Nearest.unknown(
+              "service",
+              start.service(),
+              ServicesTarget.servicesOf(target).stream()
+                  .map(ServicesTarget.Service::name)
+                  .toList()));
     }
     if (step instanceof WalkStep.AtCall broken) {
       List<String> names =

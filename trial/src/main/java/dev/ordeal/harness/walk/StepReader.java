@@ -153,6 +153,11 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
           CommandLines.readCheck(text.action);
 
       case WalkStep.InterruptStart.WORD -> CommandLines.readInterruption(text.action);
+      case WalkStep.Act.WORD -> new WalkStep.Act(only(words, "action switchover", line));
+      case WalkStep.RefuseHost.WORD ->
+          new WalkStep.RefuseHost(only(words, "refuse mail.example.org:25", line));
+      case WalkStep.JumpClocks.WORD ->
+          new WalkStep.JumpClocks(TimeText.nanos(only(words, "jump-clocks 86400s", line)));
       case CommandLines.RUN, CommandLines.START -> CommandLines.read(text.action);
       case "load" -> {
         String count = words.isEmpty() ? "" : words.remove(words.size() - 1);
@@ -193,6 +198,14 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
       }
       default -> throw first.matches("at|before|after|.*:") ? notAFault(line) : unknownFault(first);
     };
+  }
+
+  private static String only(List<String> words, String example, String line) {
+    if (words.size() != 1 || !words.get(0).matches("[\\w.:\\[\\]-]+")) {
+      throw new IllegalArgumentException(
+          "expected a line such as '%s', found '%s'".formatted(example, line));
+    }
+    return words.get(0);
   }
 
   private IllegalArgumentException unknownFault(String word) {

@@ -23,7 +23,10 @@ public final class StepText {
                   CommandLines.AWAIT,
                   CommandLines.WATCH,
                   CommandLines.FAIL,
-                  WalkStep.InterruptStart.WORD),
+                  WalkStep.InterruptStart.WORD,
+                  WalkStep.Act.WORD,
+                  WalkStep.RefuseHost.WORD,
+                  WalkStep.JumpClocks.WORD),
               CallLines.WORDS,
               List.of(
                   "kill",

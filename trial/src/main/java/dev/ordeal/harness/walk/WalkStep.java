@@ -48,6 +48,11 @@ public sealed interface WalkStep {
     return this instanceof Move || this instanceof FailDns;
   }
 
+  /** Returns whether it is a fault of the stack as a whole, and not of a node. */
+  default boolean hitsNoNode() {
+    return this instanceof Act || this instanceof RefuseHost || this instanceof JumpClocks;
+  }
+
   /** Returns whether clients take it. */
   default boolean isOfClients() {
     return this instanceof Write
@@ -238,6 +243,21 @@ public sealed interface WalkStep {
     public static final String WORD = "interrupt-start";
   }
 
+  /** Runs the command that the user has given this name, and waits for its end. */
+  record Act(String name) implements OfSuite {
+    public static final String WORD = ActionFault.FAMILY;
+  }
+
+  /** Refuses the connections to a host outside of the stack, until a {@link Fast}. */
+  record RefuseHost(String address) implements OfSuite {
+    public static final String WORD = "refuse";
+  }
+
+  /** Moves the clocks of all simulated containers ahead at once. */
+  record JumpClocks(long nanos) implements OfSuite {
+    public static final String WORD = "jump-clocks";
+  }
+
   /** A step that needs the calls between the services of a stack, and so Docker. */
   sealed interface OfCalls extends OfSuite {}
 
@@ -248,6 +268,9 @@ public sealed interface WalkStep {
 
   /** Runs the tests a few times to see which calls they cause, unless that is known. */
   record LearnCalls() implements OfCalls {}
+
+  /** Restarts a service, to see which calls it makes only once. */
+  record LearnStart(String service) implements OfCalls {}
 
   /**
    * Runs the tests, and breaks one of their calls in each run.
@@ -262,6 +285,16 @@ public sealed interface WalkStep {
       implements AtCall {
     /** The name of its fault in a history. */
     public static final String FAMILY = "broken-call";
+
+    /** Returns whether it kills its caller, after the call or so as to have it made again. */
+    public boolean restartsCaller() {
+      return way == CallFault.KILL_CALLER || call.when() == Call.When.AFTER_START;
+    }
+
+    /** Returns the service whose fault it is. */
+    public String victim() {
+      return way == CallFault.KILL_CALLER ? call.caller() : call.dependency();
+    }
   }
 
   /**

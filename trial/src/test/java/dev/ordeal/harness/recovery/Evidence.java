@@ -24,6 +24,7 @@ final class Evidence {
         RecoveryResult.of(Outcome.RECOVERED, ""),
         Optional.of(rule),
         Optional.empty(),
+        Optional.empty(),
         items,
         Optional.empty(),
         List.of(),

@@ -3,8 +3,8 @@ package dev.ordeal.harness.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.Containers.LogEntry;
+import dev.ordeal.harness.environment.Containers.NetworkView;
 import dev.ordeal.harness.environment.Containers.Socket;
-import dev.ordeal.harness.environment.Containers.Traffic;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Symptom;
@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +27,11 @@ class EvidenceTests {
   private static final Socket SECOND =
       new Socket(new HostPort("10.0.0.1", 40002), new HostPort(OLD, 80));
 
-  private static List<Traffic> look(
+  private static List<NetworkView> look(
       String db, List<Socket> ofWeb, List<Socket> answered, long tries) {
     return List.of(
-        new Traffic("web", List.of("10.0.0.1"), ofWeb, Map.of(OLD, tries)),
-        new Traffic(
+        new NetworkView("web", List.of("10.0.0.1"), ofWeb, Map.of(OLD, tries)),
+        new NetworkView(
             "db",
             List.of(db),
             answered.stream()
@@ -52,12 +53,12 @@ class EvidenceTests {
 
   @Test
   void only_a_client_that_connects_to_a_new_service_has_moved_on() {
-    Traffic standby = new Traffic("standby", List.of(NEW), List.of(), Map.of());
+    NetworkView standby = new NetworkView("standby", List.of(NEW), List.of(), Map.of());
     Socket moved = new Socket(SECOND.local(), new HostPort(NEW, 80));
-    List<Traffic> before = new ArrayList<>(look(OLD, List.of(FIRST), List.of(FIRST), 0));
+    List<NetworkView> before = new ArrayList<>(look(OLD, List.of(FIRST), List.of(FIRST), 0));
     before.add(standby);
-    List<Traffic> after = List.of(look(OLD, List.of(moved), List.of(), 0).get(0), standby);
-    List<Traffic> without = List.of(look(OLD, List.of(), List.of(), 0).get(0), standby);
+    List<NetworkView> after = List.of(look(OLD, List.of(moved), List.of(), 0).get(0), standby);
+    List<NetworkView> without = List.of(look(OLD, List.of(), List.of(), 0).get(0), standby);
 
     assertThat(ConnectionChange.hasMovedOn(before, after, "db")).isTrue();
     assertThat(ConnectionChange.hasMovedOn(before, after, "standby")).isFalse();
@@ -86,6 +87,31 @@ class EvidenceTests {
             new LogEntry(101, "Error: killed"));
     assertThat(NewErrors.in(log, 10, 100))
         .containsExactly("Error: request 1 failed (2 times, never before the fault)");
+  }
+
+  @Test
+  void a_new_line_that_keeps_coming_is_quoted_whatever_its_words() {
+    List<LogEntry> log =
+        LongStream.range(0, 100)
+            .boxed()
+            .flatMap(
+                time ->
+                    Stream.of(
+                        new LogEntry(time, "served request " + time),
+                        new LogEntry(
+                            time,
+                            time < 10
+                                ? ""
+                                : time < 40
+                                    ? "replaying segment " + time
+                                    : time < 97
+                                        ? "org: unexpected end of JSON input"
+                                        : "checkpoint")))
+            .toList();
+
+    assertThat(NewErrors.in(log, 10, 100))
+        .containsExactly("org: unexpected end of JSON input (57 times, never before the fault)");
+    assertThat(NewErrors.in(log, 97, 100)).isEmpty();
   }
 
   @Test

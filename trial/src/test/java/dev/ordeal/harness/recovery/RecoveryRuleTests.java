@@ -217,7 +217,9 @@ class RecoveryRuleTests {
     dying.exits =
         stack ->
             stack.seconds() >= 29 && !stack.restartedAt.containsKey("worker")
-                ? List.of(new Observation.Exit("worker", "exit code 1", true, true))
+                ? List.of(
+                    new Observation.Exit(
+                        "worker", "exit code 1", Observation.Exit.Kind.DOWN_AFTER_CRASH))
                 : List.of();
 
     assertThat(dying.judge().words()).contains("worker stays down", "once worker was restarted");
@@ -267,7 +269,9 @@ class RecoveryRuleTests {
     once.exits =
         stack ->
             stack.faultAt == 0 && !stack.restartedAt.containsKey("worker")
-                ? List.of(new Observation.Exit("worker", "exit code 1", true, true))
+                ? List.of(
+                    new Observation.Exit(
+                        "worker", "exit code 1", Observation.Exit.Kind.DOWN_AFTER_CRASH))
                 : List.of();
 
     assertThat(once.judge().cause()).isEqualTo("no recovery without a restart of worker");

@@ -6,6 +6,8 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.StepText;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,16 @@ class RecoveryTrialsTests {
             SERVICES,
             Stream.of(ServiceFault.values())
                 .flatMap(
-                    fault -> SERVICES.stream().map(each -> new RecoveryTrials.Cell(each, fault)))
+                    fault ->
+                        SERVICES.stream()
+                            .map(
+                                each ->
+                                    new RecoveryTrials.Cell(
+                                        each,
+                                        fault,
+                                        OptionalInt.empty(),
+                                        Optional.of("switchover")
+                                            .filter(any -> fault == ServiceFault.ACTION))))
                 .toList(),
             List.of());
     return ((ProbeSteps) trials.amidRequests(number, List.of("n1")))

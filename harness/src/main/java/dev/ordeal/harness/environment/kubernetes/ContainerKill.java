@@ -6,6 +6,7 @@ import dev.ordeal.history.text.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Kills a container from within, without any privilege. Its first process ignores a SIGKILL from
@@ -16,39 +17,80 @@ import java.util.Optional;
  */
 record ContainerKill(Kubectl kubectl, PodWaits waits, String helperImage) {
   static final int KILLED = 137;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  /** How long the kubelet may take to report an end, and also to start a helper. */
+  private static final Duration REPORT = Duration.ofSeconds(20);
+
+  private static final Duration HELPER = Duration.ofSeconds(10);
 
   /**
    * Root may limit only its own processes, so it becomes the user of one that has dropped its
-   * rights. A first process that only waits for its children uses no time until they die.
+   * rights. The kernel checks the limit only while a process runs, so it gets signals that do no
+   * harm.
    */
   private static final String LIMIT =
-      "limit='prlimit --pid 1 --cpu=0:0'; $limit || setpriv --reuid $(stat -c %u /proc/1) --regid $(stat -c %g /proc/1) --clear-groups $limit || exit; sleep 1; ";
+      "limit='prlimit --pid 1 --cpu=0:0'; $limit || setpriv --reuid $(stat -c %u /proc/1) --regid $(stat -c %g /proc/1) --clear-groups $limit || exit; "
+          + "i=0; while [ $((i += 1)) -lt 20000 ]; do kill -URG 1; kill -CHLD 1; done 2>/dev/null; sleep 1; ";
 
-  private static final String KILL_OTHERS = "kill -9 -1; true";
+  /** A first process that only waits for its children uses no time until they die. */
+  private static final String KILL_OTHERS =
+      "for i in 1 2 3 4; do kill -9 -1; sleep 0.5; done; true";
 
-  /** Kills a container. If it does not end with exit code 137, this says what happened instead. */
+  /** Keeps an idle server busy for three seconds. */
+  private static final String CONNECT =
+      "($host, @ports) = @ARGV; alarm 3; while (@ports) { IO::Socket::INET->new(PeerHost => $host, PeerPort => $_, Timeout => 0.2) for @ports }";
+
+  /**
+   * Kills a container. Otherwise this says why not, and its pod must be deleted, since it may keep
+   * the limit.
+   */
   Optional<String> kill(Pod pod, Pod.Container victim) {
     JsonNode spec = pod.json().path("spec");
     if (spec.path("hostPID").asBoolean()) {
       return Optional.of("the cluster has given its pod the processes of the node");
     }
-    String script = (spec.path("shareProcessNamespace").asBoolean() ? "" : LIMIT) + KILL_OTHERS;
+    String script = (pod.sharesProcesses() ? "" : LIMIT) + KILL_OTHERS;
+    List<String> connect = connectCommand(pod);
+    Tool.THREADS.execute(() -> Tool.run(connect, ""));
     Tool.Result inside =
         kubectl.run("exec", pod.name(), "--container=" + victim.name(), "--", "sh", "-c", script);
-    if (!inside.isOk() && inside.code() != KILLED) {
-      Tool.Result beside = addHelper(pod, victim, script);
-      if (!beside.isOk() && ending(pod, victim, kubectl.pods()).isEmpty()) {
-        return Optional.of(
-            "that needs sh and prlimit in its image, or the right to patch pods/ephemeralcontainers");
-      }
+    // The script ends with its container, unless it kills that from a namespace of the whole pod.
+    if (inside.isOk() && !pod.sharesProcesses() && ending(pod, victim, kubectl.pods()).isEmpty()) {
+      return Optional.of("its first process stayed idle");
     }
-    if (!waits.await(PATIENCE, pods -> ending(pod, victim, pods).isPresent())) {
-      return Optional.of("its first process has outlived the kill");
+    boolean needsHelper = !inside.isOk() && inside.code() != KILLED;
+    if (needsHelper
+        && !addHelper(pod, victim, script).isOk()
+        && ending(pod, victim, kubectl.pods()).isEmpty()) {
+      return Optional.of(
+          "that needs sh and prlimit in its image, or the right to patch pods/ephemeralcontainers");
     }
-    return ending(pod, victim, kubectl.pods())
-        .filter(each -> each.exitCode() != KILLED)
-        .map(each -> "it ended with exit code %s, not %s".formatted(each.exitCode(), KILLED));
+    return Optional.of("its first process has outlived the kill")
+        .filter(
+            any ->
+                !waits.await(
+                    needsHelper ? HELPER : REPORT, pods -> ending(pod, victim, pods).isPresent()));
+  }
+
+  private List<String> connectCommand(Pod pod) {
+    Stream<JsonNode> ports =
+        Stream.concat(
+            pod.json().path("spec").findValues("containerPort").stream(),
+            kubectl.list(kubectl.path("endpoints")).stream()
+                .flatMap(each -> each.findValues("port").stream()));
+    return kubectl.command(
+        Stream.concat(
+                Stream.of(
+                    "exec",
+                    Relay.POD,
+                    "--",
+                    "perl",
+                    "-MIO::Socket::INET",
+                    "-e",
+                    CONNECT,
+                    pod.json().at("/status/podIP").asText()),
+                ports.map(JsonNode::asText).distinct())
+            .toList());
   }
 
   private static Optional<Pod.Ending> ending(Pod pod, Pod.Container victim, List<Pod> pods) {

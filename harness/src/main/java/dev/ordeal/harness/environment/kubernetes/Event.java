@@ -35,12 +35,15 @@ record Event(
   boolean hasStopped(Pod pod, Pod.Container container) {
     return reason.equals("Killing")
         && objectUid.equals(pod.uid())
-        && part.equals("spec.containers{" + container.name() + "}")
+        && part.endsWith("{" + container.name() + "}")
         && container.lastEnding().filter(run -> time.compareTo(run.startedAt()) > 0).isPresent();
   }
 
   String words() {
-    return Secrets.masked(
-        "%s: %s: %s".formatted(object, reason, message.strip().replaceAll("\\s+", " ")));
+    return Secrets.masked("%s: %s: ".formatted(object, reason)) + quote();
+  }
+
+  String quote() {
+    return Secrets.masked(message.strip().replaceAll("\\s+", " "));
   }
 }

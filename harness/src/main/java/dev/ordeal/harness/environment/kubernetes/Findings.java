@@ -29,6 +29,7 @@ final class Findings {
   private final List<Workload> faulted = new ArrayList<>();
   private final List<Diagnosis> refusals = new ArrayList<>();
   private final List<String> caveats = new ArrayList<>();
+  private final List<String> deletions = new ArrayList<>();
   private final Set<Event> earlierEvents = new HashSet<>();
 
   Findings(Kubectl kubectl, Restarts restarts) {
@@ -47,6 +48,13 @@ final class Findings {
 
   synchronized void caveat(String words) {
     caveats.add(words);
+  }
+
+  synchronized void deletedInstead(Workload workload, String why) {
+    deletions.add(
+        "Ordeal could not kill the container of %s, since %s. It deleted the pod instead, which gets SIGTERM a second before SIGKILL, and loses its emptyDir"
+            .formatted(workload.name(), why));
+    caveat(deletions.get(deletions.size() - 1) + ".");
   }
 
   synchronized void evictionRefused(Workload workload, Manifest budget, String answer) {
@@ -89,8 +97,9 @@ final class Findings {
                 .filter(each -> !faulted.isEmpty() && !faulted.contains(each.workload()))
                 .toList(),
             List.copyOf(refusals),
+            deletions.stream().distinct().toList(),
             caveats.stream().distinct().toList());
-    Stream.of(faulted, refusals, caveats, earlierEvents).forEach(Collection::clear);
+    Stream.of(faulted, refusals, deletions, caveats, earlierEvents).forEach(Collection::clear);
     return seen;
   }
 
@@ -98,12 +107,14 @@ final class Findings {
    * The observations of one check.
    *
    * @param byProbes only those of the workloads that have had no fault
+   * @param deletions says why a pod was deleted in place of a kill
    */
   record Seen(
       List<Workload> faulted,
       List<Event> events,
       List<Restarts.ByProbe> byProbes,
       List<Diagnosis> refusals,
+      List<String> deletions,
       List<String> caveats)
       implements Pods.Observations {
     @Override
@@ -172,7 +183,11 @@ final class Findings {
       return new Diagnosis(
           finding.title(),
           finding.group(),
-          Stream.of(finding.lines().stream(), quotes, fields.map(words -> new Line("field", words)))
+          Stream.of(
+                  deletions.stream().map(words -> new Line("fault", words)),
+                  finding.lines().stream(),
+                  quotes,
+                  fields.map(words -> new Line("field", words)))
               .flatMap(some -> some)
               .toList(),
           finding.symptom());
@@ -219,8 +234,11 @@ final class Findings {
 
     @Override
     public List<String> marks() {
-      return Stream.concat(
-              byProbes.stream().map(any -> "liveness"), refusals.stream().map(any -> "refused"))
+      return Stream.of(
+              byProbes.stream().map(any -> "liveness"),
+              refusals.stream().map(any -> "refused"),
+              deletions.stream().map(any -> "deleted"))
+          .flatMap(some -> some)
           .distinct()
           .toList();
     }

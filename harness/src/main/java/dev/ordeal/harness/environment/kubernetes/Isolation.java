@@ -4,13 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.harness.environment.egress.SharedHosts;
+import dev.ordeal.history.text.Json;
+import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,8 +25,18 @@ import java.util.stream.Stream;
  * publish the copy or work against a fault.
  *
  * @param shared the namespaces and external Services that the user lets the stack use
+ * @param without what the user leaves out, as {@link ManifestFiles#leftOut}
+ * @param mayExist asks the cluster, as {@link ClusterFacts#mayExist}
  */
-record Isolation(List<Manifest> all, String namespace, List<String> shared) {
+record Isolation(
+    List<Manifest> all,
+    String namespace,
+    List<String> shared,
+    List<String> without,
+    BiPredicate<Optional<String>, String> mayExist) {
+  /** Why an object cannot be copied. The reason follows the object or its field. */
+  private record Refusal(Manifest manifest, String subject, String reason) {}
+
   /** The kinds that stay within a namespace, by their API groups. */
   private static final Map<String, List<String>> KINDS =
       Map.of(
@@ -75,16 +91,10 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
       Pattern.compile(
           "(CAP_)?(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|SETFCAP|SETGID|SETPCAP|SETUID|SYS_CHROOT)");
 
-  private static final Pattern SERVICE_ADDRESS =
+  /** A Service and its namespace: before {@code .svc}, or as the last two labels of a name. */
+  private static final Pattern ADDRESS =
       Pattern.compile(
-          "(?<![a-z0-9-])(?!kubernetes\\.default\\.|kube-dns\\.)[a-z0-9-]++\\.([a-z0-9-]++)\\.svc\\b");
-
-  /**
-   * The last two labels of a name, which the cluster may resolve as a Service and its namespace.
-   */
-  private static final Pattern SHORT_ADDRESS =
-      Pattern.compile(
-          "(?<![a-z0-9-])(?!kubernetes\\.default\\b|kube-dns\\.)([a-z0-9-]++)\\.([a-z0-9-]++)(?!_|\\.[a-z0-9])");
+          "(?<![a-z0-9-])(?!kubernetes\\.default\\b|kube-dns\\.)([a-z0-9-]++)\\.([a-z0-9-]++)(?:(?=(\\.svc)\\b(\\.clusterset)?)|(?!_|\\.[a-z0-9]))");
 
   private static final List<String> PUBLISHING_FIELDS =
       List.of(
@@ -97,31 +107,106 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
           "loadBalancerClass",
           "loadBalancerSourceRanges");
 
-  private Stream<Manifest> kept() {
+  private boolean isLeftOut(Manifest manifest) {
+    return LEFT_OUT.contains(manifest.kind()) || without.stream().anyMatch(manifest::isNamed);
+  }
+
+  private List<Manifest> wanted() {
     return all.stream()
-        .filter(each -> each.phase() != Manifest.Phase.NEVER && !LEFT_OUT.contains(each.kind()));
+        .filter(each -> each.phase() != Manifest.Phase.NEVER && !isLeftOut(each))
+        .toList();
+  }
+
+  private Optional<NamespaceMove> move() {
+    List<String> named = NamespaceMove.named(wanted(), namespace);
+    return named.size() == 1
+        ? Optional.of(new NamespaceMove(named.get(0), namespace, wanted()))
+        : Optional.empty();
+  }
+
+  private List<Manifest> kept() {
+    Optional<NamespaceMove> move = move();
+    return wanted().stream()
+        .filter(each -> !each.is("Namespace"))
+        .map(each -> move.map(own -> own.moved(each)).orElse(each))
+        .toList();
+  }
+
+  /** Returns the labels of its Namespace, except those by which a policy knows the original. */
+  ObjectNode labels() {
+    ObjectNode labels = Json.JSON.createObjectNode();
+    for (Manifest each : wanted()) {
+      if (each.is("Namespace") && each.json().at("/metadata/labels") instanceof ObjectNode own) {
+        labels
+            .setAll(own)
+            .properties()
+            .removeIf(label -> label.getValue().asText().equals(each.name()));
+      }
+    }
+    return labels;
   }
 
   /** Returns itself, or throws if any object could reach beyond the namespace. */
   Isolation checked() {
-    List<String> refusals = kept().flatMap(this::refusals).toList();
-    if (!refusals.isEmpty()) {
+    for (String word : without) {
+      if (all.stream().noneMatch(each -> each.isNamed(word))) {
+        Stream<String> known = all.stream().flatMap(each -> Stream.of(each.kind(), each.name()));
+        throw new ClusterException(
+            "without: " + Nearest.unknown("kind or name", word, known.distinct().toList()));
+      }
+    }
+    List<String> named = NamespaceMove.named(wanted(), namespace);
+    if (named.size() > 1) {
       throw new ClusterException(
-          refusals.get(0)
-              + (refusals.size() == 1 ? "" : " (and " + (refusals.size() - 1) + " more)"));
+          "the manifests name the namespaces %s, and a copy has only one: give the manifests of one, or leave the others' objects out with without:NAME"
+              .formatted(String.join(", ", named)));
+    }
+    Predicate<String> isDoubtful =
+        move()
+            .filter(move -> !shared.contains(move.from()))
+            .map(NamespaceMove::doubts)
+            .orElse(any -> false);
+    List<Refusal> refusals =
+        kept().stream().flatMap(each -> refusals(each, isDoubtful)).distinct().toList();
+    if (!refusals.isEmpty()) {
+      throw new ClusterException(words(refusals));
     }
     return this;
   }
 
+  /** Names each reason once with all its subjects, and then how to leave those objects out. */
+  private static String words(List<Refusal> refusals) {
+    Map<String, List<String>> subjects = new LinkedHashMap<>();
+    Set<String> entries = new LinkedHashSet<>();
+    for (Refusal each : refusals) {
+      subjects.computeIfAbsent(each.reason, any -> new ArrayList<>()).add(each.subject);
+      String kind = each.manifest.kind();
+      boolean hasOthers = KINDS.values().stream().anyMatch(kinds -> kinds.contains(kind));
+      entries.add(",without:" + kind + (hasOthers ? "/" + each.manifest.name() : ""));
+    }
+    List<String> reasons = new ArrayList<>();
+    subjects.forEach(
+        (reason, some) ->
+            reasons.add(
+                some.remove(0)
+                    + " "
+                    + reason
+                    + (some.isEmpty() ? "" : " (also " + String.join(", ", some) + ")")));
+    return "%s. To leave these objects out, end --kubernetes with %s"
+        .formatted(String.join("; ", reasons), String.join("", entries));
+  }
+
   /** Returns the objects of a copy. */
   List<Manifest> objects() {
-    return kept().map(this::isolated).toList();
+    return kept().stream().map(this::isolated).toList();
   }
 
   /** Says how a copy differs from the manifests. */
   List<String> changes() {
     List<String> notes = new ArrayList<>();
-    note(notes, each -> LEFT_OUT.contains(each.kind()), "the copies leave out %s");
+    String moved = "each copy has its own namespace in place of %s, also in its addresses";
+    move().ifPresent(move -> notes.add(moved.formatted(move.from())));
+    note(notes, this::isLeftOut, "the copies leave out %s");
     note(
         notes,
         each -> each.is("CronJob") && each.phase() != Manifest.Phase.NEVER,
@@ -187,78 +272,64 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
     return own;
   }
 
-  private Stream<String> refusals(Manifest manifest) {
+  private Stream<Refusal> refusals(Manifest manifest, Predicate<String> isDoubtful) {
     String group = manifest.json().path("apiVersion").asText().replaceFirst("/?[^/]*$", "");
     if (!KINDS.getOrDefault(group, List.of()).contains(manifest.kind())) {
       return Stream.of(
-          "%s is cluster-wide, or may act outside of its namespace: leave it out of the manifests that Ordeal gets"
-              .formatted(manifest.id()));
+          new Refusal(
+              manifest, manifest.id(), "is cluster-wide, or may act outside of its namespace"));
     }
-    return Stream.of(ofNamespaces(manifest), ofVolumes(manifest), ofNode(manifest))
+    return Stream.of(ofNamespaces(manifest, isDoubtful), ofVolumes(manifest), ofNode(manifest))
         .flatMap(some -> some);
   }
 
-  private Stream<String> ofNamespaces(Manifest manifest) {
-    Stream.Builder<String> found = Stream.builder();
-    String named = manifest.json().at("/metadata/namespace").asText("");
-    if (!named.isEmpty() && !named.equals(namespace)) {
-      found.add(
-          "%s names the namespace %s: remove metadata.namespace, since each copy gets a new one"
-              .formatted(manifest.id(), named));
-    }
+  private Stream<Refusal> ofNamespaces(Manifest manifest, Predicate<String> isDoubtful) {
+    Stream.Builder<Refusal> found = Stream.builder();
     if (manifest.is("Service")
         && manifest.json().path("spec").has("externalName")
         && !shared.contains(manifest.name())) {
-      found.add(
-          "%s leads to a server outside of the copy, which would get its writes: allow that with --share %s"
-              .formatted(manifest.id(), manifest.name()));
+      String reason =
+          "leads to a server outside of the copy, which would get its writes: allow that with --share ";
+      found.add(new Refusal(manifest, manifest.id(), reason + manifest.name()));
     }
-    SERVICE_ADDRESS
-        .matcher(manifest.json() + " " + ManifestFiles.secretValues(manifest).values())
-        .results()
-        .map(address -> address.group(1))
-        .filter(other -> !other.equals(namespace) && !shared.contains(other))
-        .distinct()
-        .forEach(other -> found.add(addressIn(other, "an address", manifest)));
+    String reason =
+        "%s in the namespace %s, which would get the copy's writes: use the Service's short name, or allow that with --share %2$s";
+    for (Manifest.Text text : manifest.texts()) {
+      String field = manifest.id() + ": " + text.path();
+      if (isDoubtful.test(text.value())) {
+        found.add(
+            new Refusal(
+                manifest,
+                field,
+                reason.formatted("may have an address", move().orElseThrow().from())));
+        continue;
+      }
+      ADDRESS
+          .matcher(text.value().toLowerCase(Locale.ROOT))
+          .results()
+          .filter(this::leadsOutside)
+          .map(name -> reason.formatted("has the address " + name.group(), name.group(2)))
+          .forEach(words -> found.add(new Refusal(manifest, field, words)));
+    }
     return found.build();
   }
 
-  private static String addressIn(String other, String address, Manifest manifest) {
-    return "%s has %s in the namespace %s, which would get the copy's writes: use the Service's short name, or allow that with --share %3$s"
-        .formatted(manifest.id(), address, other);
-  }
-
   /**
-   * Says so if an address such as {@code postgres.prod} leads to another namespace. Only the
-   * cluster can tell that from the name of a file or a setting.
-   *
-   * @param mayExist tests a Service and its namespace
+   * Only the cluster can tell {@code postgres.prod} from the name of a file. A set of clusters may
+   * have any namespace.
    */
-  Optional<String> shortAddress(BiPredicate<String, String> mayExist) {
-    return kept()
-        .flatMap(
-            manifest ->
-                Stream.concat(
-                        texts(manifest.json()),
-                        ManifestFiles.secretValues(manifest).values().stream())
-                    .flatMap(text -> SHORT_ADDRESS.matcher(text.toLowerCase(Locale.ROOT)).results())
-                    .filter(
-                        name ->
-                            !shared.contains(name.group(2))
-                                && !new SharedHosts(shared).mentions(name.group()))
-                    .filter(name -> mayExist.test(name.group(1), name.group(2)))
-                    .map(name -> addressIn(name.group(2), "the address " + name.group(), manifest)))
-        .findFirst();
+  private boolean leadsOutside(MatchResult address) {
+    String other = address.group(2);
+    boolean isShort = address.group(3) == null;
+    return !other.equals(namespace)
+        && !shared.contains(other)
+        && !(isShort && new SharedHosts(shared).mentions(address.group()))
+        && (address.group(4) != null
+            || mayExist.test(Optional.of(address.group(1)).filter(any -> isShort), other));
   }
 
-  private static Stream<String> texts(JsonNode json) {
-    return json.isTextual()
-        ? Stream.of(json.asText())
-        : json.valueStream().flatMap(Isolation::texts);
-  }
-
-  private Stream<String> ofVolumes(Manifest manifest) {
-    Stream.Builder<String> found = Stream.builder();
+  private Stream<Refusal> ofVolumes(Manifest manifest) {
+    Stream.Builder<Refusal> found = Stream.builder();
     List<JsonNode> claims = new ArrayList<>();
     manifest.json().at("/spec/volumeClaimTemplates").forEach(claims::add);
     if (manifest.is("PersistentVolumeClaim")) {
@@ -272,14 +343,20 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
           .forEach(
               each ->
                   found.add(
-                      "%s is a volume of the type %s, which exists outside of the copy: use a claim or an emptyDir"
-                          .formatted(field, each.getKey())));
+                      new Refusal(
+                          manifest,
+                          field,
+                          "is a volume of the type %s, which exists outside of the copy: use a claim or an emptyDir"
+                              .formatted(each.getKey()))));
       String claim = volume.at("/persistentVolumeClaim/claimName").asText();
       if (!claim.isEmpty()
-          && all.stream().noneMatch(each -> each.id().equals("PersistentVolumeClaim " + claim))) {
+          && wanted().stream()
+              .noneMatch(each -> each.id().equals("PersistentVolumeClaim " + claim))) {
         found.add(
-            "%s uses the existing claim %s: add a new claim to the manifests"
-                .formatted(field, claim));
+            new Refusal(
+                manifest,
+                field,
+                "uses the existing claim %s: add a new claim to the manifests".formatted(claim)));
       }
     }
     for (JsonNode claim : claims) {
@@ -292,13 +369,16 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
           .forEach(
               key ->
                   found.add(
-                      "%s claims an existing volume: remove %s, so that each copy gets a new one"
-                          .formatted(manifest.id(), key)));
+                      new Refusal(
+                          manifest,
+                          manifest.id(),
+                          "claims an existing volume: remove %s, so that each copy gets a new one"
+                              .formatted(key))));
     }
     return found.build();
   }
 
-  private static Stream<String> ofNode(Manifest manifest) {
+  private static Stream<Refusal> ofNode(Manifest manifest) {
     Stream.Builder<String> fields = Stream.builder();
     Stream.of("hostNetwork", "hostPID", "hostIPC")
         .filter(key -> manifest.podSpec().path(key).asBoolean())
@@ -323,6 +403,9 @@ record Isolation(List<Manifest> all, String namespace, List<String> shared) {
     }
     return fields
         .build()
-        .map(field -> manifest.podField(field) + " gives access to the node: remove it");
+        .map(
+            field ->
+                new Refusal(
+                    manifest, manifest.podField(field), "gives access to the node: remove it"));
   }
 }

@@ -13,7 +13,6 @@ import dev.ordeal.harness.environment.local.HostProcess;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
-import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,11 +52,10 @@ final class KubernetesCopies implements RealStack.Copies {
     egress.cannotSee("it runs on Kubernetes");
   }
 
-  /** Checks the context and the user's rights once, and then takes the ports. */
+  /** Takes the ports, once. */
   private synchronized LocalPorts prepare() throws EnvironmentException {
     if (ports.isEmpty()) {
       try {
-        checkContext();
         HostProcess.removeLeftovers();
         ports = Optional.of(new LocalPorts(target.servicePorts()));
       } catch (ClusterException | IOException e) {
@@ -65,37 +63,6 @@ final class KubernetesCopies implements RealStack.Copies {
       }
     }
     return ports.get();
-  }
-
-  private void checkContext() throws EnvironmentException {
-    List<String> known =
-        Tool.run(List.of("kubectl", "config", "get-contexts", "--output=name"), "")
-            .orThrow("read the kubeconfig")
-            .lines()
-            .toList();
-    if (!known.contains(context)) {
-      throw EnvironmentException.refusal(
-          "--context: "
-              + (known.isEmpty()
-                  ? "kubectl knows no context: set KUBECONFIG"
-                  : Nearest.unknown("context", context, known)));
-    }
-    Kubectl kubectl = Namespace.fresh(context).kubectl();
-    kubectl
-        .run("get", "--raw", "/version", "--request-timeout=15s")
-        .orThrow("reach the cluster of " + context);
-    for (String verb : List.of("create", "list", "delete")) {
-      if (!kubectl.run("auth", "can-i", verb, "namespaces").isOk()) {
-        throw EnvironmentException.refusal(
-            "the user of %s may not %s namespaces: Ordeal needs create, list and delete for them, and the role edit in them"
-                .formatted(context, verb));
-      }
-    }
-    Optional<String> address =
-        target.isolation().shortAddress(new OtherServices(kubectl)::mayExist);
-    if (address.isPresent()) {
-      throw EnvironmentException.refusal(address.get());
-    }
   }
 
   @Override
@@ -177,7 +144,7 @@ final class KubernetesCopies implements RealStack.Copies {
   public Optional<String> obstacle() {
     return target.host().flatMap(HostAccess::shared).stream()
         .flatMap(names -> Stream.of(names.split(" *, *", -1)))
-        .filter(name -> !SharedHosts.isHost(name))
+        .filter(name -> !SharedHosts.isHost(name) && !name.startsWith(KubernetesTarget.SECRET))
         .findAny()
         .map(any -> SHARED);
   }

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.Pods;
 import dev.ordeal.harness.environment.RealTimeLoop;
 import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.environment.TimedLog;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.egress.Egress;
@@ -38,13 +39,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** One copy of a stack, from the creation of its namespace to its removal. */
 final class KubernetesDeployment implements Deployment, Containers, Pods {
-  private static final Pattern TIMED = Pattern.compile("(?s)(\\d{4}-\\S+Z) (.*)");
 
   private final KubernetesTarget target;
   private final LocalPorts ports;
@@ -100,7 +98,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
                 Path.of(Objects.toString(System.getenv("HOME"), ""), ".kube", "config").toString());
     variables.put("KUBECONFIG", own + File.pathSeparator + users);
     variables.put("HELM_NAMESPACE", namespace.name());
-    namespace.create();
+    namespace.create(target.isolation().labels());
     try {
       relay = Optional.of(Relay.start(kubectl, waits, target.relayImage(), progress));
       installedNanos = System.nanoTime();
@@ -189,7 +187,8 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
               upNanos,
               crash.orElse(0),
               workload.map(restarts::crashes).orElse(List.of()),
-              workload.filter(own -> isAlive(own, pods)).isPresent()));
+              workload.filter(own -> isAlive(own, pods)).isPresent(),
+              workload.flatMap(own -> waits.unready(own, pods))));
     }
     return all;
   }
@@ -231,13 +230,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
   public List<LogEntry> log(String service) {
     Instant zero = Instant.now().minusNanos(loop.now());
     return named(service).stream()
-        .flatMap(workload -> logs.read(workload).lines())
-        .map(TIMED::matcher)
-        .filter(Matcher::matches)
-        .map(
-            line ->
-                new LogEntry(
-                    Duration.between(zero, Instant.parse(line.group(1))).toNanos(), line.group(2)))
+        .flatMap(workload -> TimedLog.entries(logs.read(workload), zero))
         .sorted(Comparator.comparing(LogEntry::nanos))
         .toList();
   }

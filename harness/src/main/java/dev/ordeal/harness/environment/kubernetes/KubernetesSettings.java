@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
  */
 final class KubernetesSettings {
   static final Setting<String> FILES =
-      text("kubernetes", "PATH", "Manifests, kustomization or chart");
+      text("kubernetes", "PATH", "Manifests, kustomizations or charts");
   static final Setting<String> VALUES = text("values", "FILES", "Values of a chart");
   static final Setting<String> PORTS =
       text("port", "LOCAL:SERVICE:PORT", "Ports of this machine that lead to Services");

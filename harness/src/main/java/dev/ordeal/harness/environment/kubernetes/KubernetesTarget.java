@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,13 +40,19 @@ public final class KubernetesTarget implements RealStack {
   /** Stands for the namespace of a copy, while there is none. */
   private static final String ANY_NAMESPACE = "ordeal-copy";
 
+  /** Begins a value of {@code --share} that names a Secret, of which each copy gets its own. */
+  static final String SECRET = "secret/";
+
   /** Reads the line {@code stack} of a scenario. */
   public static final class Reader implements RealStack.Reader {
     @Override
     public Optional<Target> read(Map<String, Object> settings) {
       return Optional.of(settings)
           .filter(all -> all.containsKey(KubernetesSettings.FILES.name()))
-          .map(all -> new KubernetesTarget(KubernetesSettings.NONE.with(all), HostAccess.NONE));
+          .map(
+              all ->
+                  new KubernetesTarget(
+                      StackSettings.withActions(KubernetesSettings.NONE, all), HostAccess.NONE));
     }
   }
 
@@ -60,10 +68,12 @@ public final class KubernetesTarget implements RealStack {
   private KubernetesTarget(Settings settings, HostAccess host) {
     this.settings = settings;
     this.host = host;
-    source =
-        new ManifestFiles(
-            Path.of(files()), StackSettings.names(settings, KubernetesSettings.VALUES));
     try {
+      source =
+          new ManifestFiles(
+              files(),
+              StackSettings.names(settings, KubernetesSettings.VALUES),
+              host.context().map(ClusterFacts::new));
       isolation = isolation(ANY_NAMESPACE);
       // A scenario is first read without the options that allow it to share anything.
       objects = host.context().isPresent() ? isolation.checked().objects() : isolation.objects();
@@ -118,11 +128,11 @@ public final class KubernetesTarget implements RealStack {
           // A scenario must also work in another checkout.
           own.put(
               KubernetesSettings.FILES.name(),
-              files.replaceFirst(
-                  "^" + Pattern.quote(Path.of("").toAbsolutePath() + "/") + "(?=.)", ""));
+              files.replaceAll(
+                  "(?<=^|,)" + Pattern.quote(Path.of("").toAbsolutePath() + "/") + "(?=[^,])", ""));
           own.put(KubernetesSettings.PORTS.name(), String.join(",", ports));
           own.put(KubernetesSettings.SERVICES.name(), options.services().orElse(""));
-          return create(KubernetesSettings.NONE.with(own), host);
+          return create(StackSettings.withActions(KubernetesSettings.NONE, own), host);
         });
   }
 
@@ -133,8 +143,24 @@ public final class KubernetesTarget implements RealStack {
   }
 
   private Isolation isolation(String namespace) {
-    return new Isolation(
-        source.read(namespace), namespace, List.of(host.shared().orElse("").split(" *, *", -1)));
+    List<String> shared = List.of(host.shared().orElse("").split(" *, *", -1));
+    List<Manifest> all = new ArrayList<>(source.read(namespace));
+    for (String name : shared) {
+      if (name.startsWith(SECRET)) {
+        source
+            .cluster()
+            .ifPresent(cluster -> all.add(cluster.secret(name.substring(SECRET.length()))));
+      }
+    }
+    Isolation read =
+        new Isolation(
+            all,
+            namespace,
+            shared,
+            source.leftOut(),
+            (name, other) -> source.cluster().orElseThrow().mayExist(name, other));
+    Stream.concat(all.stream(), read.objects().stream()).forEach(ManifestFiles::rememberSecrets);
+    return read;
   }
 
   private List<String> names() {
@@ -164,9 +190,20 @@ public final class KubernetesTarget implements RealStack {
     }
   }
 
-  /** Reads and checks the files again, since a chart may use the name of its namespace. */
+  /**
+   * Reads and checks the files again, since a chart may use the name of its namespace. A test hook
+   * may get a new random name each time, so it is given the name that it had at first.
+   */
   List<Manifest> objectsFor(String namespace) {
-    return isolation(namespace).checked().objects();
+    List<Manifest> all = isolation(namespace).checked().objects();
+    Iterator<Manifest> first =
+        objects.stream().filter(each -> each.phase() == Manifest.Phase.TEST).iterator();
+    for (Manifest each : all) {
+      if (each.phase() == Manifest.Phase.TEST && first.hasNext()) {
+        each.json().withObjectProperty("metadata").put("name", first.next().name());
+      }
+    }
+    return all;
   }
 
   Isolation isolation() {
@@ -258,6 +295,13 @@ public final class KubernetesTarget implements RealStack {
     return workloads.stream().anyMatch(each -> each.name().equals(service) && getsRequests(each))
         ? 0
         : 1;
+  }
+
+  @Override
+  public boolean hasRollingUpdate(String service) {
+    return workloads.stream()
+        .filter(each -> each.name().equals(service))
+        .allMatch(Workload::hasRollingUpdate);
   }
 
   @Override

@@ -1,8 +1,16 @@
 package dev.ordeal.harness.environment.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One object of the user's manifests. */
@@ -17,6 +25,63 @@ record Manifest(ObjectNode json) {
     TEST,
     /** It is for an upgrade, a rollback or the removal. */
     NEVER
+  }
+
+  /**
+   * A text in it, decoded if it is stored in Base64.
+   *
+   * @param key the last name of its path, or the name of the variable whose value it is
+   */
+  record Text(String path, String key, String value) {}
+
+  List<Text> texts() {
+    List<Text> all = new ArrayList<>();
+    withTexts(
+        text -> {
+          all.add(text);
+          return text.value;
+        });
+    return all;
+  }
+
+  /** Returns a copy with another value for each text. */
+  Manifest withTexts(Function<Text, String> change) {
+    return new Manifest((ObjectNode) changed(json.deepCopy(), "", "", change));
+  }
+
+  private JsonNode changed(JsonNode node, String path, String key, Function<Text, String> change) {
+    for (Map.Entry<String, JsonNode> each : node.properties()) {
+      String name = each.getKey().equals("value") ? node.path("name").asText() : each.getKey();
+      each.setValue(changed(each.getValue(), path + "." + each.getKey(), name, change));
+    }
+    for (int i = 0; node.isArray() && i < node.size(); i++) {
+      String item = path + "[" + node.get(i).path("name").asText(Integer.toString(i)) + "]";
+      ((ArrayNode) node).set(i, changed(node.get(i), item, key, change));
+    }
+    if (!node.isTextual()) {
+      return node;
+    }
+    boolean isEncoded = path.startsWith(is("Secret") ? ".data." : ".binaryData.");
+    String value = isEncoded ? decoded(node.asText()) : node.asText();
+    String next = change.apply(new Text(path.substring(1), key, value));
+    return next.equals(value) ? node : TextNode.valueOf(isEncoded ? encoded(next) : next);
+  }
+
+  static String encoded(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+  }
+
+  private static String decoded(String base64) {
+    try {
+      return new String(Base64.getMimeDecoder().decode(base64), UTF_8);
+    } catch (IllegalArgumentException refusedByTheCluster) {
+      return base64;
+    }
+  }
+
+  /** Returns whether a word is its kind, its name, or both, as in {@code Deployment/web}. */
+  boolean isNamed(String word) {
+    return Stream.of(kind(), name(), kind() + "/" + name()).anyMatch(word::equalsIgnoreCase);
   }
 
   String kind() {

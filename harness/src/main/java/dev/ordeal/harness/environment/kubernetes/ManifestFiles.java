@@ -1,7 +1,5 @@
 package dev.ordeal.harness.environment.kubernetes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.history.text.Json;
@@ -10,53 +8,70 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 
 /**
- * The user's manifests, kustomization or chart. They are read without a cluster, and Ordeal creates
- * the objects itself, so that it applies exactly what it has checked.
+ * The user's manifests, kustomizations and charts. Ordeal creates their objects itself, so that it
+ * applies exactly what it has checked.
  *
+ * @param files the value of {@code --kubernetes}: paths, and objects to leave out
  * @param values the files with a chart's values
+ * @param cluster the one whose versions a chart sees
  */
-record ManifestFiles(Path path, List<String> values) {
+record ManifestFiles(String files, List<String> values, Optional<ClusterFacts> cluster) {
+  static final String WITHOUT = "without:";
+
   private static final List<String> KUSTOMIZATIONS =
       List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
 
-  private boolean isChart() {
+  private List<String> parts() {
+    return Files.exists(Path.of(files)) ? List.of(files) : List.of(files.split("( *, *)+", 0));
+  }
+
+  /** Returns the words for the objects that are left out. */
+  List<String> leftOut() {
+    return parts().stream()
+        .filter(each -> each.startsWith(WITHOUT))
+        .map(each -> each.substring(WITHOUT.length()))
+        .toList();
+  }
+
+  private static boolean isChart(Path path) {
     return Files.exists(path.resolve("Chart.yaml")) || path.toString().endsWith(".tgz");
   }
 
   /**
-   * Returns the objects for a namespace, and remembers their secrets.
+   * Returns the objects for a namespace.
    *
    * @throws ClusterException if they cannot be read
    */
   List<Manifest> read(String namespace) {
+    List<Path> paths =
+        parts().stream().filter(each -> !each.startsWith(WITHOUT)).map(Path::of).toList();
+    List<Manifest> all = paths.stream().flatMap(path -> read(path, namespace).stream()).toList();
+    if (!values.isEmpty() && paths.stream().noneMatch(ManifestFiles::isChart)) {
+      throw new ClusterException(
+          "values are for a chart, and %s has no Chart.yaml".formatted(files));
+    }
+    return all;
+  }
+
+  private List<Manifest> read(Path path, String namespace) {
     if (!Files.exists(path)) {
       throw new ClusterException(
           "%s does not exist: --kubernetes takes a folder of manifests, a kustomization or a chart"
               .formatted(path));
-    }
-    if (!isChart() && !values.isEmpty()) {
-      throw new ClusterException(
-          "values are for a chart, and %s has no Chart.yaml".formatted(path));
-    }
-    List<Manifest> all;
-    if (isChart()) {
-      all = parse("-", chart(namespace));
+    } else if (isChart(path)) {
+      return parse(path, "-", chart(path, namespace));
     } else if (KUSTOMIZATIONS.stream().map(path::resolve).anyMatch(Files::exists)) {
-      all = parse("-", render(List.of("kubectl", "kustomize", path.toAbsolutePath().toString())));
-    } else {
-      all = parse(path.toString(), "");
+      List<String> command = List.of("kubectl", "kustomize", path.toAbsolutePath().toString());
+      return parse(path, "-", Tool.run(command, "").orThrow("read " + path));
     }
-    all.forEach(ManifestFiles::rememberSecrets);
-    return all;
+    return parse(path, path.toString(), "");
   }
 
-  private String chart(String namespace) {
+  private String chart(Path path, String namespace) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -67,10 +82,7 @@ record ManifestFiles(Path path, List<String> values) {
                 "--include-crds",
                 "--namespace=" + namespace));
     values.forEach(file -> command.add("--values=" + file));
-    return render(command);
-  }
-
-  private String render(List<String> command) {
+    cluster.map(ClusterFacts::optionsOfHelm).ifPresent(command::addAll);
     return Tool.run(command, "").orThrow("read " + path);
   }
 
@@ -78,7 +90,7 @@ record ManifestFiles(Path path, List<String> values) {
    * Has kubectl turn the YAML into JSON by removing a label that no object has. Another parser
    * could read a value such as {@code yes} differently than the cluster.
    */
-  private List<Manifest> parse(String source, String input) {
+  private static List<Manifest> parse(Path path, String source, String input) {
     String objects =
         Tool.run(
                 List.of(
@@ -99,7 +111,7 @@ record ManifestFiles(Path path, List<String> values) {
     }
   }
 
-  private static void rememberSecrets(Manifest manifest) {
+  static void rememberSecrets(Manifest manifest) {
     manifest
         .allContainers()
         .flatMap(each -> each.path("env").valueStream())
@@ -107,39 +119,15 @@ record ManifestFiles(Path path, List<String> values) {
     if (manifest.is("ConfigMap")) {
       manifest.json().path("data").forEachEntry((key, value) -> Secrets.learn(key, value.asText()));
     }
-    secretValues(manifest)
-        .forEach(
-            (key, value) -> {
-              // Masking a user such as postgres would hide the service of that name everywhere.
-              if (!key.matches("(?i).*(user|name|database|db|host|port)")) {
-                Secrets.remember(value);
-                Secrets.remember(Base64.getEncoder().encodeToString(value.getBytes(UTF_8)));
-              }
-              Secrets.learn(key, value);
-            });
-  }
-
-  /** Returns the decoded values of a Secret by their keys. */
-  static Map<String, String> secretValues(Manifest manifest) {
-    Map<String, String> values = new TreeMap<>();
-    if (manifest.is("Secret")) {
-      manifest
-          .json()
-          .path("data")
-          .forEachEntry((key, value) -> values.put(key, decoded(value.asText())));
-      manifest
-          .json()
-          .path("stringData")
-          .forEachEntry((key, value) -> values.put(key, value.asText()));
-    }
-    return values;
-  }
-
-  private static String decoded(String base64) {
-    try {
-      return new String(Base64.getMimeDecoder().decode(base64), UTF_8);
-    } catch (IllegalArgumentException refusedByTheCluster) {
-      return base64;
+    for (Manifest.Text each : manifest.is("Secret") ? manifest.texts() : List.<Manifest.Text>of()) {
+      if (each.path().matches("(data|stringData)\\..*")) {
+        // Masking a user such as postgres would hide the service of that name everywhere.
+        if (!each.key().matches("(?i).*(user|name|database|db|host|port)")) {
+          Secrets.remember(each.value());
+          Secrets.remember(Manifest.encoded(each.value()));
+        }
+        Secrets.learn(each.key(), each.value());
+      }
     }
   }
 }

@@ -41,12 +41,12 @@ record Namespace(Kubectl kubectl) implements Leftover {
     return UserCache.folder("namespaces").resolve(name());
   }
 
-  void create() throws IOException {
+  void create(ObjectNode labels) throws IOException {
     Files.createDirectories(marker().getParent());
     Files.createFile(marker());
     ObjectNode json = Json.JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Namespace");
     ObjectNode metadata = json.putObject("metadata").put("name", name());
-    metadata.putObject("labels").put(LABEL, name());
+    metadata.set("labels", labels.put(LABEL, name()));
     metadata.putObject("annotations").put(HARNESS, HarnessId.own().toString());
     kubectl
         .send(json.toString(), "create", "--raw", "/api/v1/namespaces", "--filename=-")

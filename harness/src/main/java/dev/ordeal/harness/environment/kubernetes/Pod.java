@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -98,6 +99,22 @@ record Pod(
         .filter(each -> each.path("type").asText().equals(type))
         .filter(each -> each.path("status").asText().equals(status))
         .findFirst();
+  }
+
+  /** Returns the names of the Secrets without which it cannot start. */
+  Stream<String> secrets(boolean withPullSecrets) {
+    List<JsonNode> uses = new ArrayList<>();
+    List.of("secret", "secretRef", "secretKeyRef").forEach(key -> json.findValues(key, uses));
+    if (withPullSecrets) {
+      json.at("/spec/imagePullSecrets").forEach(uses::add);
+    }
+    return uses.stream()
+        .filter(each -> !each.path("optional").asBoolean())
+        .map(each -> each.path("secretName").asText(each.path("name").asText()));
+  }
+
+  boolean sharesProcesses() {
+    return json.at("/spec/shareProcessNamespace").asBoolean();
   }
 
   boolean serves() {

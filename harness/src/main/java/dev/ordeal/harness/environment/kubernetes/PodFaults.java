@@ -23,7 +23,10 @@ record PodFaults(
     Restarts restarts,
     Findings findings,
     PodLogs logs) {
-  /** After this long, the tests decide about pods that are not ready. */
+  /**
+   * After this long, the time in which the stack must recover begins to count for pods that are not
+   * ready.
+   */
   private static final Duration RETURN = Duration.ofMinutes(1);
 
   /** Kubernetes pauses for at most five minutes between two starts of a container. */
@@ -66,16 +69,29 @@ record PodFaults(
   private Effect kill(Workload workload, Pod pod) {
     Optional<Pod.Container> victim =
         pod.container(workload.mainContainer()).filter(Pod.Container::isRunning);
-    victim.ifPresent(restarts::expectKill);
-    return victim
-        .map(each -> new ContainerKill(kubectl, waits, target.relayImage()).kill(pod, each))
-        .orElse(Optional.of("it did not run"))
-        .map(
-            why -> missed("the container of %s was not killed: %s".formatted(workload.name(), why)))
-        .orElse(
-            seen(
-                "%s of pod %s ended with exit code %s"
-                    .formatted(workload.mainContainer(), pod.name(), ContainerKill.KILLED)));
+    if (victim.isEmpty()) {
+      return missed(
+          "the container of %s was not killed: it did not run".formatted(workload.name()));
+    }
+    restarts.expectKill(pod, victim.get());
+    Optional<String> obstacle =
+        new ContainerKill(kubectl, waits, target.relayImage()).kill(pod, victim.get());
+    if (obstacle.isEmpty()) {
+      return seen("%s of pod %s was killed".formatted(workload.mainContainer(), pod.name()));
+    }
+    findings.deletedInstead(workload, obstacle.get());
+    logs.read(workload);
+    deleteAtOnce(pod);
+    return awaitGone(List.of(pod))
+        ? seen("pod %s was deleted".formatted(pod.name()))
+        : missed("the deleted pod of %s has not ended".formatted(workload.name()));
+  }
+
+  /**
+   * Without any grace, a StatefulSet would start a second pod on the volume of one that still runs.
+   */
+  private void deleteAtOnce(Pod pod) {
+    kubectl.run("delete", "pod", pod.name(), "--grace-period=1", "--wait=false");
   }
 
   /** A pod that a budget protects for ever is deleted, as an operator would have to. */
@@ -115,7 +131,7 @@ record PodFaults(
   }
 
   private Effect rollOut(Workload workload, List<Pod> old) {
-    if (workload.manifest().json().at("/spec/updateStrategy/type").asText().equals("OnDelete")) {
+    if (!workload.hasRollingUpdate()) {
       return missed(
           workload.name() + " has no rolling update, since its updateStrategy is OnDelete");
     }
@@ -184,8 +200,7 @@ record PodFaults(
     logs.read(workload);
     scale(workload, 0);
     List<Pod> old = kubectl.podsOf(workload);
-    old.forEach(
-        pod -> kubectl.run("delete", "pod", pod.name(), "--grace-period=1", "--wait=false"));
+    old.forEach(this::deleteAtOnce);
     return waits.await(waits.limit(), pods -> pods.stream().noneMatch(workload::owns))
         ? seen("it has no pod")
         : missed("the pods of %s have not ended".formatted(workload.name()));

@@ -24,7 +24,7 @@ final class PodLogs {
   synchronized String read(Workload workload) {
     Map<String, String> runs = kept.computeIfAbsent(workload.name(), any -> new LinkedHashMap<>());
     for (Pod pod : kubectl.podsOf(workload)) {
-      for (Pod.Container each : pod.containers()) {
+      for (Pod.Container each : pod.allContainers().toList()) {
         each.lastEnding()
             .filter(ending -> !ending.id().equals(each.id()))
             .ifPresent(

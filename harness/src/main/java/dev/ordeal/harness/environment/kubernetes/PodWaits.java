@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.kubernetes;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.report.secret.Secrets;
 import java.time.Duration;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -83,14 +85,14 @@ final class PodWaits {
 
   private List<Obstacle> obstacles(List<Pod> pods) {
     List<Event> events = kubectl.events();
-    List<Obstacle> all = new ArrayList<>();
+    List<Obstacle> all = missingSecrets(pods);
     for (Pod pod : pods) {
       boolean getsNode =
           events.stream()
               .anyMatch(
                   each ->
                       each.objectUid().equals(pod.uid())
-                          && each.reason().equals("TriggeredScaleUp"));
+                          && List.of("TriggeredScaleUp", "Nominated").contains(each.reason()));
       pod.unscheduled()
           .map(why -> "pod %s is not scheduled: %s".formatted(pod.name(), why))
           .ifPresent(
@@ -119,6 +121,45 @@ final class PodWaits {
                 all.add(
                     new Obstacle(each.objectUid(), "a pod is refused: " + each.words(), PASSING)));
     return all;
+  }
+
+  /** A Job may still create a Secret, and an image may need no pull secret. */
+  private List<Obstacle> missingSecrets(List<Pod> pods) {
+    List<Obstacle> all = new ArrayList<>();
+    List<Pod> jobs =
+        pods.stream().filter(pod -> pod.owner().startsWith("Job ") && !pod.hasSucceeded()).toList();
+    String words =
+        "pod %s needs the Secret %s, which the manifests lack: add its file to --kubernetes after a comma, or copy it from the cluster with --share secret/NAMESPACE/%2$s";
+    for (Pod pod : pods.stream().filter(each -> each.phase().equals("Pending")).toList()) {
+      boolean lacksImage =
+          pod.allContainers()
+              .flatMap(each -> each.waiting().stream())
+              .anyMatch(each -> OF_IMAGES.contains(each.reason()));
+      Duration patience = lacksImage || jobs.stream().allMatch(pod::equals) ? PASSING : limit;
+      pod.secrets(lacksImage)
+          .distinct()
+          .filter(name -> kubectl.read(kubectl.path("secrets/" + name)).isEmpty())
+          .forEach(
+              name -> all.add(new Obstacle(name, words.formatted(pod.name(), name), patience)));
+    }
+    return all;
+  }
+
+  /** Says so if a workload has fewer ready pods than replicas, with the answer to their probe. */
+  Optional<String> unready(Workload workload, List<Pod> pods) {
+    List<Pod> own = pods.stream().filter(pod -> workload.owns(pod) && !pod.isEnding()).toList();
+    long ready = own.stream().filter(Pod::serves).count();
+    if (ready >= workload.replicas()) {
+      return Optional.empty();
+    }
+    List<String> others = own.stream().filter(pod -> !pod.serves()).map(Pod::uid).toList();
+    return Optional.of(
+        "has %s of %s ready".formatted(ready, Phrases.count(workload.replicas(), "pod"))
+            + kubectl.events().stream()
+                .filter(each -> each.isWarning() && others.contains(each.objectUid()))
+                .reduce((earlier, later) -> later)
+                .map(each -> " (" + each.quote() + ")")
+                .orElse(""));
   }
 
   /** Says why a pod does not serve, from its last crash or else its last warning. */

@@ -35,7 +35,7 @@ final class Relay implements AutoCloseable {
         "containers": [{"name": "relay", "image": %s, "imagePullPolicy": "IfNotPresent",
          "command": ["perl", "-e", "sleep 5 while time - ((stat '/tmp/alive')[9] || $^T) < 600"],
          "volumeMounts": [{"name": "tmp", "mountPath": "/tmp"}],
-         "resources": {"requests": {"cpu": "20m", "memory": "32Mi"}},
+         "resources": {"requests": {"cpu": "20m", "memory": "32Mi"}, "limits": {"cpu": "1", "memory": "256Mi"}},
          "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true, "capabilities": {"drop": ["ALL"]}}}]}}
       """;
 

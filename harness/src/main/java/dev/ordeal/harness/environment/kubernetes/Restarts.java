@@ -19,6 +19,9 @@ final class Restarts {
   /** The ids of the runs whose ends are explained, or that Ordeal has tried to kill. */
   private final Set<String> known = new HashSet<>();
 
+  /** The ids of the runs that share their processes with one that Ordeal has killed. */
+  private final Set<String> besideKills = new HashSet<>();
+
   private final Set<String> crashed = new HashSet<>();
   private final Map<String, List<String>> crashes = new HashMap<>();
   private final List<ByProbe> byProbes = new ArrayList<>();
@@ -28,8 +31,11 @@ final class Restarts {
     this.workloads = workloads;
   }
 
-  synchronized void expectKill(Pod.Container container) {
+  synchronized void expectKill(Pod pod, Pod.Container container) {
     known.add(container.id());
+    if (pod.sharesProcesses()) {
+      pod.allContainers().forEach(each -> besideKills.add(each.id()));
+    }
   }
 
   /** Looks for new endings. Only the last of each container can be seen. */
@@ -37,7 +43,7 @@ final class Restarts {
     for (Workload workload : workloads) {
       for (Pod pod :
           pods.stream().filter(each -> workload.owns(each) && !each.isEnding()).toList()) {
-        for (Pod.Container container : pod.containers()) {
+        for (Pod.Container container : pod.allContainers().toList()) {
           container
               .lastEnding()
               .filter(ending -> known.add(ending.id()))
@@ -51,7 +57,8 @@ final class Restarts {
   private void explain(Workload workload, Pod pod, Pod.Container container, Pod.Ending ending) {
     if (kubectl.events().stream().anyMatch(each -> each.hasStopped(pod, container))) {
       byProbes.add(new ByProbe(workload, container.name(), pod.uid()));
-    } else if (ending.exitCode() != 0) {
+    } else if (ending.exitCode() != 0
+        && !(ending.exitCode() == ContainerKill.KILLED && besideKills.contains(ending.id()))) {
       crashed.add(ending.id());
       crashes
           .computeIfAbsent(workload.name(), any -> new ArrayList<>())
@@ -67,7 +74,7 @@ final class Restarts {
   synchronized Optional<Integer> pendingCrash(List<Pod> pods) {
     return pods.stream()
         .filter(pod -> !pod.isEnding())
-        .flatMap(pod -> pod.containers().stream())
+        .flatMap(Pod::allContainers)
         .filter(Pod.Container::awaitsRestart)
         .flatMap(each -> each.lastEnding().stream())
         .filter(ending -> crashed.contains(ending.id()))

@@ -43,6 +43,10 @@ record Workload(String node, Manifest manifest) {
         .asText(manifest.containers().get(0).path("name").asText());
   }
 
+  boolean hasRollingUpdate() {
+    return !manifest.json().at("/spec/updateStrategy/type").asText().equals("OnDelete");
+  }
+
   /** Returns whether a rolling update leaves it at least one pod at all times. */
   boolean rollsWithoutGap() {
     JsonNode strategy = manifest.json().at("/spec/strategy");

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.ordeal.harness.drive.commands.MadeUpStack.Trait;
 import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.report.search.CallFault;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * One copy of a {@link MadeUpStack}: its data, its answers, and its calls as taps would see them.
@@ -52,7 +55,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   enum Fate {
     ANSWERED,
     NEVER_ARRIVED,
-    REPLY_LOST
+    REPLY_LOST,
+    GOT_503,
+    GOT_429
   }
 
   private final MadeUpStack stack;
@@ -63,6 +68,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private final List<String> items = new ArrayList<>();
   private Listener listener = (call, caller, beginning) -> Decision.PASS;
   private final Optional<MadeUpRaces> races;
+  private final Optional<MadeUpShop> shop;
 
   /** The last call, if its reply is held for the copy of a request. */
   private Optional<To> held = Optional.empty();
@@ -78,13 +84,18 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private int runs;
   private boolean isStuck;
   private boolean hasExited;
+  private final List<Containers.LogEntry> log = new ArrayList<>();
   private boolean isRelapsing;
   private boolean isLocked;
+  private boolean isTorn;
+  private long rewrittenNanos;
+  private Optional<Long> killedInWriteNanos = Optional.empty();
   private boolean hasLeftovers;
   private boolean hasRetried;
   private boolean hasPassed;
 
-  MadeUpApplication(MadeUpStack stack, Scheduler clock, long seed, boolean hasKeptData) {
+  MadeUpApplication(
+      MadeUpStack stack, Scheduler clock, Egress egress, long seed, boolean hasKeptData) {
     this.stack = stack;
     this.clock = clock;
     random = new SplittableRandom(seed);
@@ -92,10 +103,19 @@ final class MadeUpApplication implements CallTaps, RequestSender {
         Optional.of(stack.trait())
             .filter(Trait::isOfRaces)
             .map(trait -> new MadeUpRaces(trait, this));
+    shop =
+        Optional.of(stack.trait())
+            .filter(Trait::isOfShop)
+            .map(trait -> new MadeUpShop(trait, this, clock, egress));
     // The first start of such a stack imports its schema.
     readyNanos =
         clock.now() + stack.start().toNanos() * (stack.isSlowToStart() && !hasKeptData ? 4 : 1);
     hasLeftovers = hasKeptData && stack.is(Trait.DATA_NAMES_ITS_COPY);
+  }
+
+  /** Returns the log of its database. */
+  List<Containers.LogEntry> log() {
+    return shop().map(MadeUpShop::log).orElse(log);
   }
 
   boolean isDown(String service) {
@@ -106,6 +126,10 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     return hasExited && service.equals("api");
   }
 
+  Optional<MadeUpShop> shop() {
+    return shop;
+  }
+
   void lock() {
     isLocked = true;
   }
@@ -113,6 +137,8 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   /** Takes a service out. Without a way, it stops gracefully. */
   void takeOut(String service, Optional<WalkStep.Way> way) {
     down.add(service);
+    shop.filter(any -> !way.equals(Optional.of(WalkStep.Way.PAUSE)))
+        .ifPresent(own -> own.started(service));
     boolean isKill = way.equals(Optional.of(WalkStep.Way.KILL));
     if (service.equals("api") && !way.equals(Optional.of(WalkStep.Way.PAUSE))) {
       isStuck = false;
@@ -120,6 +146,8 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       isRelapsing = false;
       leaked = 0;
       starts++;
+      killedInWriteNanos =
+          Optional.of(clock.now()).filter(now -> isKill && now - rewrittenNanos < 10 * SECOND);
     } else if (service.equals("db")) {
       isStuck |= stack.is(Trait.STUCK_AFTER_KILL) && isKill;
       isStuck |=
@@ -136,7 +164,11 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   }
 
   void bringBack(String service) {
-    if (down.remove(service) && !service.equals("cache")) {
+    if (service.equals("api") && stack.is(Trait.TORN_BY_OUTAGE)) {
+      isTorn |= killedInWriteNanos.filter(then -> clock.now() - then > 30 * SECOND).isPresent();
+      killedInWriteNanos = Optional.empty();
+    }
+    if (down.remove(service) && List.of("api", "db").contains(service)) {
       readyNanos =
           clock.now() + (service.equals("api") ? stack.start() : stack.backOff()).toNanos();
     }
@@ -164,6 +196,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
           then.accept(flakes ? Optional.of("a flaky assertion") : error);
         };
     if (hasLeftovers) {
+      log.add(new Containers.LogEntry(clock.now(), "ERROR: that name is taken"));
       ended.accept(Optional.of("the user of the tests exists"));
       return;
     }
@@ -175,7 +208,12 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       steps.add(new Step("PUT " + path, "20"));
       steps.add(new Step("GET " + path, "20"));
     }
-    tryRequests(races.map(own -> own.tests(runs)).orElse(steps), ended);
+    tryRequests(
+        races
+            .map(own -> own.tests(runs))
+            .or(() -> shop.map(any -> MadeUpShop.tests(runs)))
+            .orElse(steps),
+        ended);
   }
 
   /** A request of the tests, and how its answer must begin. */
@@ -203,7 +241,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
                 Optional.of(
                     name
                         + " got "
-                        + (answer.startsWith("409") ? "locked" : answer.substring(0, 3))));
+                        + (answer.matches("(409|500) .*")
+                            ? answer.substring(4)
+                            : answer.substring(0, 3))));
           }
         });
   }
@@ -263,6 +303,12 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     if (!serves()) {
       return "503 unavailable";
     }
+    if (isTorn) {
+      return "500 unreadable";
+    }
+    if (shop.isPresent()) {
+      return shop.get().serve(line.split(" ", -1)[0], line.split(" ", -1)[1]);
+    }
     String path = line.substring(4, line.indexOf('?'));
     if (path.startsWith("/items/")) {
       items.add(path.substring("/items/".length()));
@@ -300,11 +346,34 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   }
 
   Fate call(String verb) {
+    return call("api", verb);
+  }
+
+  Fate call(String caller, String verb) {
+    return call(to -> listener.heard(to, Optional.of(caller), verb.getBytes(ISO_8859_1)));
+  }
+
+  /** The worker has sent this call long before, so the taps hear of it only with its reply. */
+  Fate awaitJob() {
+    return call(to -> listener.heardAtReply(to, "worker", "BRPOP".getBytes(ISO_8859_1)));
+  }
+
+  private Fate call(Function<To, Decision> taps) {
     if (!isTapped || !hearsCalls) {
       return Fate.ANSWERED;
     }
     To call = new To("db", 6379, stack.is(Trait.LEAKS_SLOWLY));
-    Decision decision = listener.heard(call, Optional.of("api"), verb.getBytes(ISO_8859_1));
+    Decision decision = taps.apply(call);
+    if (decision.action().equals(Action.of(CallFault.ANSWER_503))) {
+      if (!stack.is(Trait.LEAKS_AT_503)) {
+        decision.observer().closed(/* byCaller= */ true);
+      }
+      return Fate.GOT_503;
+    }
+    if (decision.action().equals(Action.of(CallFault.ANSWER_429))) {
+      decision.observer().closed(/* byCaller= */ true);
+      return Fate.GOT_429;
+    }
     boolean isDropped = decision.action().equals(Action.of(CallFault.DROP_CALL));
     if (!isDropped) {
       decision.observer().answered(new byte[0]);
@@ -312,7 +381,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     if (decision.action().equals(Action.PASS)) {
       return Fate.ANSWERED;
     }
-    if (isResending && decision.action().equals(Action.of(CallFault.HOLD_REPLY))) {
+    if (isResending
+        && shop.isEmpty()
+        && decision.action().equals(Action.of(CallFault.HOLD_REPLY))) {
       held = Optional.of(call);
       return Fate.ANSWERED;
     }
@@ -342,6 +413,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     if (stack.is(Trait.BACKLOG) && !isTapped && line.startsWith("PUT")) {
       backlogUntilNanos =
           Math.max(backlogUntilNanos, clock.now()) + (stack.seed() % 2 == 0 ? 5 : 3) * SECOND;
+    }
+    if (!isRefused && line.startsWith("PUT")) {
+      rewrittenNanos = clock.now();
     }
     Consumer<String> then =
         answer -> {

@@ -6,7 +6,6 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.InterruptedStart;
 import dev.ordeal.harness.environment.RequestSender;
 import dev.ordeal.harness.environment.egress.Egress;
-import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.List;
@@ -36,14 +35,14 @@ final class MadeUpContainers implements Containers {
       Scheduler loop,
       List<Service> services,
       MadeUpApplication application,
-      EgressPolicy policy,
+      Egress egress,
       BooleanSupplier hasStateOnHost) {
     this.stack = stack;
     this.loop = loop;
     this.services = services;
     this.application = application;
     this.hasStateOnHost = hasStateOnHost;
-    egress = new Egress(policy, loop::now, true);
+    this.egress = egress;
     launchNanos = loop.now();
   }
 
@@ -82,6 +81,9 @@ final class MadeUpContainers implements Containers {
   }
 
   private Execution runInService(String line) {
+    if (line.equals("switchover")) {
+      return ending(application.shop().orElseThrow().switchOver(), "OK", SECOND);
+    }
     if (!line.startsWith("export ID=")) {
       return ending(Optional.empty(), application.list(), SECOND / 10);
     }
@@ -163,7 +165,7 @@ final class MadeUpContainers implements Containers {
 
   @Override
   public List<LogEntry> log(String service) {
-    return List.of();
+    return service.equals("db") ? application.log() : List.of();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.ordeal.harness.drive.commands;
 import dev.ordeal.harness.drive.Recorder;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.TrafficClock;
@@ -59,8 +60,10 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
 
     services = ServicesTarget.servicesOf(target);
 
-    application = new MadeUpApplication(stack, loop, stack.seed() + loop.now(), hasKeptData);
-    containers = new MadeUpContainers(stack, loop, services, application, policy, hasStateOnHost);
+    Egress egress = new Egress(policy, loop::now, true);
+    application =
+        new MadeUpApplication(stack, loop, egress, stack.seed() + loop.now(), hasKeptData);
+    containers = new MadeUpContainers(stack, loop, services, application, egress, hasStateOnHost);
   }
 
   /** Takes the steps of a copy's work until its trial ends. */
@@ -107,6 +110,19 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
       change(0);
       check.take(step);
       change(Math.min(1, check.brokenCalls()));
+    } else if (step instanceof WalkStep.Act) {
+      check.moments().beforeFault();
+      change(0);
+      check.take(step);
+      change(1);
+    } else if (step instanceof WalkStep.RefuseHost host) {
+      check.moments().beforeFault();
+      containers.egress().orElseThrow().beginOutage(host.address());
+      change(0);
+    } else if (step instanceof WalkStep.Fast) {
+      Egress egress = containers.egress().orElseThrow();
+      egress.endOutage();
+      change(Long.signum(egress.refusedInOutage()));
     } else if (step instanceof WalkStep.OfSuite) {
       check.take(step);
     } else if (!application.isDown(serviceOf(step))) {

@@ -36,6 +36,8 @@ public record MadeUpStack(
     FAILS,
     /** Its tests cannot judge it. */
     NO_VERDICT,
+    /** Its action tries nothing. */
+    IN_VAIN,
     FLAKY
   }
 
@@ -71,12 +73,28 @@ public record MadeUpStack(
     LOSES_WRITE(Truth.FAILS),
     /** A broken call leaves a lock in db. */
     LOCKED_BY_CALL(Truth.FAILS),
+    /** An outage of api that begins during a repeated write leaves a file that cannot be read. */
+    TORN_BY_OUTAGE(Truth.FAILS),
     LOCKED_AT_FIRST_START(Truth.FAILS),
     LOSES_ITEMS(Truth.FAILS),
     DOUBLES_ITEMS(Truth.FAILS),
     /** A run of the tests that fails leaves data on which all later runs fail. */
     TESTS_LEAVE_DATA(Truth.NO_VERDICT),
     FLAKY_TESTS(Truth.FLAKY),
+    /** A {@link MadeUpShop} without a flaw. */
+    SHOP(Truth.SOUND),
+    /** It refuses all requests for a while after a call has got 503. */
+    OPENS_BREAKER(Truth.SOUND),
+    LEAKS_AT_503(Truth.FAILS),
+    KEEPS_429(Truth.FAILS),
+    KEEPS_FAILED_KEYS(Truth.FAILS),
+    CHARGES_TWICE(Truth.FAILS),
+    DIES_WITH_LOCK(Truth.FAILS),
+    LOSES_JOB(Truth.FAILS),
+    GIVES_UP_ON_OUTSIDE(Truth.FAILS),
+    STAYS_WITH_OLD_PRIMARY(Truth.FAILS),
+    ACTION_FAILS(Truth.IN_VAIN),
+    ACTION_CHANGES_NOTHING(Truth.IN_VAIN),
     /** It serves the requests of {@link MadeUpRaces} under one lock. */
     LOCKS_ROWS(Truth.SOUND),
     /**
@@ -102,6 +120,10 @@ public record MadeUpStack(
       return truth;
     }
 
+    public boolean isOfShop() {
+      return compareTo(SHOP) >= 0 && !isOfRaces();
+    }
+
     boolean isOfRaces() {
       return compareTo(LOCKS_ROWS) >= 0;
     }
@@ -118,14 +140,17 @@ public record MadeUpStack(
     return new MadeUpStack(
         seed,
         trait,
-        trait == Trait.UNREACHED_SERVICE || random.nextInt(4) == 0,
+        trait == Trait.UNREACHED_SERVICE || (random.nextInt(4) == 0 && !trait.isOfShop()),
         trait.isAnyOf(Trait.LOSES_WRITE, Trait.LEAKS_SLOWLY) ? 3 : 1 + random.nextInt(2),
         trait == Trait.LOCKED_AT_FIRST_START || random.nextInt(3) == 0,
         trait.isAnyOf(Trait.LOSES_ITEMS, Trait.DOUBLES_ITEMS, Trait.ENDS_LOGINS),
-        trait.isAnyOf(Trait.ENDS_LOGINS, Trait.BACKLOG, Trait.UNREACHED_SERVICE)
-            || random.nextInt(25) == 0,
+        trait.isAnyOf(
+                Trait.ENDS_LOGINS, Trait.BACKLOG, Trait.UNREACHED_SERVICE, Trait.TORN_BY_OUTAGE)
+            || (random.nextInt(25) == 0 && !trait.isOfShop()),
         Duration.ofMillis(
-            trait.isAnyOf(Trait.FLAKY_TESTS, Trait.LEAKS_SLOWLY) || trait.isOfRaces()
+            trait.isAnyOf(Trait.FLAKY_TESTS, Trait.LEAKS_SLOWLY)
+                    || trait.isOfRaces()
+                    || trait.isOfShop()
                 ? random.nextInt(50, 500)
                 : 50L << random.nextInt(8)),
         Duration.ofSeconds(

@@ -37,11 +37,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Judges {@code samples/recovery}, as it is and with other tests. */
+/** Judges {@code support/counter}, as it is and with other tests. */
 @Tag("recovery")
 class RecoveryCheckTests {
-  private static final String BUGGY = "../samples/recovery/compose.yml";
-  private static final String FIXED = BUGGY + ",../samples/recovery/fixed.yml";
+  private static final String BUGGY = "../support/counter/compose.yml";
+  private static final String FIXED = BUGGY + ",../support/counter/fixed.yml";
   private static final String SMOKE = "bash /app/smoke.sh";
   private static final TrialSimulator SIMULATOR = new TrialSimulator();
 

@@ -8,14 +8,18 @@ import dev.ordeal.harness.recovery.RecoveryRule;
 import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.calls.Answer;
 import dev.ordeal.harness.recovery.calls.CallMap;
+import dev.ordeal.harness.recovery.calls.CallNames;
 import dev.ordeal.harness.recovery.calls.Exchange;
 import dev.ordeal.harness.recovery.calls.MissedEffect;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.recovery.calls.RecordedRun.Fault;
 import dev.ordeal.harness.recovery.calls.RecordedRun.Hit;
 import dev.ordeal.harness.recovery.calls.SeenCall;
+import dev.ordeal.harness.walk.Call;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
+import dev.ordeal.report.search.CallFault;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -40,11 +44,15 @@ final class CallBreaker {
   /** Most writes that are only late have arrived by then. */
   private static final long SUSPICIOUS_NANOS = 15 * SECOND;
 
+  /** Most circuit breakers close within a minute. */
+  private static final long BACK_OFF_NANOS = 75 * SECOND;
+
   /** A call that does not come this often in a row is not waited for. */
   private static final int MISSES = 2;
 
   private final RunningCopy copy;
   private final RunRecorder recorder;
+  private final CallerRestarts restarts;
   private final CallMap map;
   private final BreakCall step;
   private final Duration effectLimit;
@@ -55,9 +63,10 @@ final class CallBreaker {
 
   private Optional<Hit> hit = Optional.empty();
   private Optional<MissedEffect> missed = Optional.empty();
+  private final List<SeenCall> hitCalls = new ArrayList<>();
+  private boolean isDoneTwice;
   private boolean waitedWithoutLimit;
   private boolean failsWhenRepeated;
-  private int hits;
   private int runs;
   private int resends;
 
@@ -69,6 +78,7 @@ final class CallBreaker {
   CallBreaker(
       RunningCopy copy,
       RunRecorder recorder,
+      CallerRestarts restarts,
       CallMap map,
       BreakCall step,
       Duration effectLimit,
@@ -76,13 +86,26 @@ final class CallBreaker {
     this.events = events;
     this.copy = copy;
     this.recorder = recorder;
+    this.restarts = restarts;
     this.map = map;
     this.step = step;
     this.effectLimit = effectLimit;
   }
 
   int hits() {
-    return hits;
+    return hitCalls.size();
+  }
+
+  /** Counts the error answers whose connections the caller has not closed. */
+  int openConnections() {
+    return (int) hitCalls.stream().filter(SeenCall::awaitsClose).count();
+  }
+
+  /** Returns whether the caller may still have its circuit breaker open after an error answer. */
+  boolean mayBackOff() {
+    return step.way().isErrorAnswer()
+        && openConnections() == 0
+        && copy.now() - copy.faults().changedAtNanos() < BACK_OFF_NANOS;
   }
 
   String caller() {
@@ -99,6 +122,10 @@ final class CallBreaker {
       breakBetweenRuns();
       return;
     }
+    if (step.call().when() == Call.When.AFTER_START) {
+      breakAfterStart();
+      return;
+    }
     breakInRuns();
     missed =
         broken
@@ -106,25 +133,74 @@ final class CallBreaker {
             .filter(any -> !step.way().isLasting() && step.runs() == 1)
             .flatMap(ended -> MissedEffect.in(ended.run(), recorder.usual()))
             .filter(effect -> mayRead(effect) || !effect.mayBeOutage());
-    // Further requests could bring the effect about, or change what the read gets.
-    missed.filter(effect -> !effect.mayBeOutage()).ifPresent(this::awaitEffect);
-    if (missed.filter(MissedEffect::persists).isEmpty()) {
-
-      hit.map(Hit::call).ifPresent(this::resendIntoFault);
+    isDoneTwice = broken.filter(this::failsAfterRetry).isPresent() && passesAfterSingleDelivery();
+    if (isDoneTwice) {
+      missed = Optional.empty();
+      return;
     }
+    // Further requests could bring the effect about, or change what the read gets.
+    missed.filter(effect -> !waitsForRecovery(effect)).ifPresent(this::awaitEffect);
+    if (missed.filter(MissedEffect::persists).isEmpty()) {
+      hit.map(Hit::call)
+          .filter(call -> call.exchange().isPresent())
+          .ifPresent(this::resendIntoFault);
+    }
+  }
+
+  private boolean waitsForRecovery(MissedEffect effect) {
+    return effect.mayBeOutage() || step.restartsCaller();
+  }
+
+  private Fault fault(Predicate<SeenCall> target) {
+    return step.way() == CallFault.KILL_CALLER
+        ? new Fault(step.way(), target, restarts::killSoon)
+        : new Fault(step.way(), target);
+  }
+
+  private void breakAfterStart() {
+    RunRecorder.Ended ended = restarts.restart(caller(), Optional.of(fault(target(false))));
+    recorder.end(ended.run());
+    hit = ended.run().hit();
+    hit.map(Hit::call).ifPresent(hitCalls::add);
+    broken = hit.map(any -> ended);
+  }
+
+  /**
+   * Returns whether the caller has sent a write again whose reply was lost, and the tests have then
+   * failed although no request got an error. The first call of a job only fetches it.
+   */
+  private boolean failsAfterRetry(RunRecorder.Ended ended) {
+    Call call = step.call();
+    return step.way() == CallFault.DROP_REPLY
+        && CallNames.addsUp(call.name())
+        && ended.tests().testError().isPresent()
+        && ended.run().count(call) > map.count(call)
+        && !map.beginsJob(call)
+        && hit.flatMap(each -> each.call().cause()).filter(recorder.usual()::isUsual).isPresent()
+        && ended.run().requests().stream().allMatch(recorder.usual()::hasUsualStatus);
+  }
+
+  /**
+   * A call that never arrives is retried in the same way and as late, but is carried out only once.
+   */
+  private boolean passesAfterSingleDelivery() {
+    RunRecorder.Ended ended =
+        recorder.run(Optional.of(new Fault(CallFault.DROP_CALL, target(false))));
+    recorder.end(ended.run());
+    return ended.run().hit().isPresent() && ended.tests().isGood();
   }
 
   private void breakInRuns() {
     boolean isByPosition = false;
     for (int tries = effectLimit.isZero() ? MISSES : 2 * MISSES;
-        tries > 0 && hits < step.runs();
+        tries > 0 && hits() < step.runs();
         runs++) {
-      RunRecorder.Ended ended =
-          recorder.run(Optional.of(new Fault(step.way(), target(isByPosition))));
+      RunRecorder.Ended ended = recorder.run(Optional.of(fault(target(isByPosition))));
       recorder.flush();
+      restarts.finishKill();
       Optional<Hit> now = ended.run().hit();
       if (now.isPresent()) {
-        hits++;
+        hitCalls.add(now.get().call());
         tries = MISSES;
         broken = broken.or(() -> Optional.of(ended));
         hit = hit.or(() -> now);
@@ -156,7 +232,7 @@ final class CallBreaker {
         run.find(target(false)).or(() -> run.find(target(step.position().isPresent())));
     Optional<Exchange> request = call.flatMap(this::repeatable);
     if (request.isPresent()) {
-      recorder.resend(request.get(), Optional.empty(), Exchange::hasEnded);
+      recorder.resend(request.get(), Exchange::hasEnded);
       failsWhenRepeated = !recorder.runPlainly().tests().isGood();
       call.filter(any -> !failsWhenRepeated).ifPresent(this::resendIntoFault);
     }
@@ -164,14 +240,14 @@ final class CallBreaker {
 
   /** A request without an answer has met a crash or a hang, which need no repetition. */
   private Optional<Exchange> repeatable(SeenCall call) {
-    return call.exchange()
+    return call.cause()
         .filter(each -> recorder.resender().allows(each) && each.answer().isPresent());
   }
 
   /** Some clients give a call up and keep its connection. */
   private boolean hasGoneOn(RecordedRun run, Hit held) {
     return held.call().isGivenUp()
-        || (step.call().request().isEmpty()
+        || ((held.call().exchange().isEmpty() || step.call().request().isEmpty())
             ? run.hasCallAfter(held.call())
             : copy.now() - held.nanos() < LATEST_ANSWER_NANOS
                 && held.call().exchange().filter(Exchange::hasEnded).isPresent());
@@ -186,11 +262,7 @@ final class CallBreaker {
     boolean isSuspected = false;
     for (long since = copy.now(); mayRead(effect); ) {
       recorder.attach();
-      Optional<Answer> answer =
-          recorder
-              .resend(effect.read(), Optional.empty(), Exchange::isComplete)
-              .exchange()
-              .answer();
+      Optional<Answer> answer = recorder.resend(effect.read(), Exchange::isComplete).answer();
       answer.ifPresent(effect::add);
       long waited = copy.now() - since;
       boolean isOverdue = waited >= Math.max(effectLimit.toNanos(), BETWEEN_READS_NANOS);
@@ -215,11 +287,19 @@ final class CallBreaker {
       RunRecorder.Resent resent =
           recorder.resend(
               request.get(),
-              Optional.of(new Fault(step.way(), call::isRepeatedBy)),
-              Exchange::hasEnded);
-      hits += resent.wasHit() ? 1 : 0;
-      tries = resent.wasHit() ? MISSES : tries - 1;
-      if (resent.exchange().answer().filter(each -> !each.isRateLimit()).isEmpty()) {
+              Optional.of(fault(call::isRepeatedBy)),
+              // A worker makes its call only after the answer.
+              (again, run) ->
+                  again.hasEnded() && (call.exchange().isPresent() || run.hit().isPresent()));
+      restarts.finishKill();
+      resent.hit().map(Hit::call).ifPresent(hitCalls::add);
+      tries = resent.hit().isPresent() ? MISSES : tries - 1;
+      boolean mayPassLimitOn = step.way() == CallFault.ANSWER_429 && resent.hit().isPresent();
+      if (resent
+          .exchange()
+          .answer()
+          .filter(each -> mayPassLimitOn || !each.isRateLimit())
+          .isEmpty()) {
         return;
       }
     }
@@ -229,21 +309,22 @@ final class CallBreaker {
   BrokenCall examine(RecoveryResult result, RecoveryRule rule) {
     Optional<Exchange> request = hit.flatMap(each -> each.call().exchange());
     if (result.outcome().isPass()) {
-      missed.filter(MissedEffect::mayBeOutage).ifPresent(this::awaitEffect);
+      missed.filter(this::waitsForRecovery).ifPresent(this::awaitEffect);
     } else if (rule.wasRepaired()
         && rule.lastUnaided().exits().isEmpty()
         && hit.isPresent()
-        && (hits > 1 || resends > 0)) {
-      failsWhenRepeated = !passesWithoutFault(request);
+        && (hits() > 1 || resends > 0)) {
+      failsWhenRepeated = !passesWithoutFault(hit.get().call().cause());
     }
     return new BrokenCall(
         step,
-        hits,
+        hits(),
         map.positionOf(step.call()),
         hit.filter(each -> !each.call().is(step.call())).isPresent(),
         request
             .filter(any -> !step.way().isLasting())
             .or(() -> missed.map(MissedEffect::write))
+            .or(() -> hit.filter(any -> isDoneTwice).flatMap(each -> each.call().cause()))
             .map(this::fateOf),
         waitedWithoutLimit,
         missed
@@ -252,7 +333,8 @@ final class CallBreaker {
                 effect ->
                     new BrokenCall.Missed(
                         effect.words(), brokenRun().orElseThrow(), doubtOf(effect))),
-        failsWhenRepeated);
+        failsWhenRepeated,
+        brokenRun().filter(any -> isDoneTwice));
   }
 
   private Optional<String> doubtOf(MissedEffect effect) {
@@ -276,11 +358,7 @@ final class CallBreaker {
     recorder.attach();
     boolean isAnswered = true;
     for (int sent = 0; sent < 2 * resends && isAnswered; sent++) {
-      isAnswered =
-          recorder
-              .resend(request.orElseThrow(), Optional.empty(), Exchange::hasEnded)
-              .exchange()
-              .hasEnded();
+      isAnswered = recorder.resend(request.orElseThrow(), Exchange::hasEnded).hasEnded();
     }
     return IntStream.range(0, runs).allMatch(any -> recorder.runPlainly().tests().isGood());
   }

@@ -25,6 +25,8 @@ final class CallSteps {
 
   private final RunRecorder recorder;
   private final Baseline baseline;
+  private final CallerRestarts restarts;
+  private List<RecordedRun> steady = List.of();
   private Optional<OverlapSteps> overlaps = Optional.empty();
 
   private Optional<CallMap> map = Optional.empty();
@@ -32,10 +34,11 @@ final class CallSteps {
   private Optional<RecordedRun> checkingRun = Optional.empty();
   private boolean isJudged = true;
 
-  CallSteps(RunningCopy copy, RunRecorder recorder, Baseline baseline) {
-    this.baseline = baseline;
+  CallSteps(InterruptibleCopy copy, TestRuns runs, FaultMoments moments) {
     this.copy = copy;
-    this.recorder = recorder;
+    recorder = runs.recorder();
+    baseline = runs.baseline();
+    restarts = new CallerRestarts(copy, recorder, runs, moments);
   }
 
   /**
@@ -52,6 +55,7 @@ final class CallSteps {
     RecordedRun third = record();
     recorder.usual().learn(second);
     recorder.usual().learn(third);
+    steady = List.of(first, second, third);
     CallMap seen = CallMap.of(second, third);
     Optional<String> blindSpot = recorder.blindSpot();
     if (seen.entries().isEmpty() && blindSpot.isPresent()) {
@@ -62,10 +66,21 @@ final class CallSteps {
     } catch (EnvironmentException e) {
       throw unclear("Ordeal cannot send the requests of the tests again: " + e.getMessage());
     }
-    overlaps =
-        Optional.of(new OverlapSteps(copy, recorder, baseline, List.of(first, second, third)));
+    overlaps = Optional.of(new OverlapSteps(copy, recorder, baseline, steady));
     map = Optional.of(blindSpot.map(seen::withRemark).orElse(seen));
     return map.get();
+  }
+
+  /** Restarts a service, and returns the calls that it then makes only once. */
+  List<CallMap.Entry> learnStart(String service) {
+    learn();
+    RunRecorder.Ended ended = restarts.restart(service, Optional.empty());
+    recorder.end(ended.run());
+    if (!ended.tests().isGood()) {
+      throw unclear(
+          "The tests failed after a restart of %s: %s".formatted(service, ended.tests().problem()));
+    }
+    return CallMap.madeOnce(service, ended.run(), steady);
   }
 
   private static NoVerdict unclear(String why) {
@@ -91,7 +106,7 @@ final class CallSteps {
 
   void take(WalkStep.BreakCall step, Duration effectLimit, Consumer<CopyEvent> events) {
     CallBreaker breaker =
-        new CallBreaker(copy, recorder, map.orElseThrow(), step, effectLimit, events);
+        new CallBreaker(copy, recorder, restarts, map.orElseThrow(), step, effectLimit, events);
     latest = Optional.of(breaker);
     isJudged = false;
     breaker.breakCall();

@@ -49,6 +49,9 @@ final class EgressCheck {
   void runBegins() {
     if (!lastPassed) {
       usesBeforePasses = egress.map(Egress::usesBesideWrites).orElse(0L);
+      if (copy.faults().effective() == 0) {
+        egress.ifPresent(Egress::beginRuns);
+      }
     }
   }
 

@@ -66,12 +66,19 @@ final class FaultMoments {
 
   /** Restarts a service, to see whether that helps. That restart is not a fault. */
   void repair(String service) {
-    List<String> nodes = ServicesTarget.nodesOf(copy.target(), service);
     evidence
         .timeline()
         .add(copy.now(), "Ordeal restarts " + service + ", to see whether that helps");
+    restart(service, () -> {});
+  }
+
+  /** Kills a service at once, and starts it again after some work. */
+  void restart(String service, Runnable whileDown) {
+    List<String> nodes = ServicesTarget.nodesOf(copy.target(), service);
     isRepairing = true;
-    copy.take(List.of(new WalkStep.Out(WalkStep.Way.KILL, nodes), new WalkStep.Back(nodes)));
+    copy.take(List.of(new WalkStep.Out(WalkStep.Way.KILL, nodes)));
+    whileDown.run();
+    copy.take(List.of(new WalkStep.Back(nodes)));
     isRepairing = false;
   }
 
@@ -135,8 +142,11 @@ final class FaultMoments {
     return mode != TrafficMode.OFF
         && suite.items().isEmpty()
         && coordinator.wantsTraffic()
+        && !coordinator.sparesTests()
         && runs.tests().isIdle()
-        && servicesOf(nodes).stream().noneMatch(traffic::reaches);
+        && (nodes.isEmpty()
+            ? !traffic.isSending()
+            : servicesOf(nodes).stream().noneMatch(traffic::reaches));
   }
 
   private void awaitMiddleOfRun() {

@@ -3,7 +3,7 @@ package dev.ordeal.harness.drive.commands;
 import dev.ordeal.harness.recovery.GracefulStops;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.traffic.Traffic;
+import dev.ordeal.harness.recovery.traffic.CopyTraffic;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -28,7 +28,7 @@ final class FaultTraffic {
   private final Optional<ItemClients> items;
 
   /** The traffic whose requests have stopped working. */
-  private Optional<Traffic> stale = Optional.empty();
+  private Optional<CopyTraffic> stale = Optional.empty();
 
   /** Whether requests were being sent when the latest fault of the present check began. */
   private boolean isMeasuring;
@@ -45,6 +45,10 @@ final class FaultTraffic {
     this.source = source;
     this.evidence = evidence;
     this.items = items;
+  }
+
+  boolean isSending() {
+    return source.sending().isPresent();
   }
 
   boolean reaches(String service) {
@@ -74,7 +78,7 @@ final class FaultTraffic {
   /** Fills the stack's pools, since a fault is about to strike. */
   void surge() {
     if (source.sending().isPresent()) {
-      source.sending().ifPresent(Traffic::surge);
+      source.sending().ifPresent(CopyTraffic::surge);
       copy.sleepUntil(copy.now() + SURGE_LEAD_NANOS);
     }
   }
@@ -85,12 +89,12 @@ final class FaultTraffic {
    * that was stopped before serves again.
    */
   void meetStop(String service) {
-    Optional<Traffic> served = source.sending().filter(each -> each.isServedBy(service));
+    Optional<CopyTraffic> served = source.sending().filter(each -> each.isServedBy(service));
     if (served.isEmpty()) {
       surge();
       return;
     }
-    Traffic traffic = served.get();
+    CopyTraffic traffic = served.get();
     long earliest = copy.now() + (hasStoppedAny ? CALM_NANOS : 0);
     hasStoppedAny = true;
     BooleanSupplier isCalm =
@@ -111,7 +115,7 @@ final class FaultTraffic {
    */
   void awaitAnswers(long untilNanos) {
     copy.poll(
-        () -> source.sending().filter(Traffic::isHanging).isEmpty(),
+        () -> source.sending().filter(CopyTraffic::isHanging).isEmpty(),
         Math.min(copy.now() + LONGEST_DELAY_NANOS, untilNanos));
   }
 
@@ -128,10 +132,10 @@ final class FaultTraffic {
     boolean isPass = result.outcome().isPass();
     Optional<Long> recoveredNanos =
         Optional.of(endedNanos + result.millis() * 1_000_000).filter(any -> isPass);
-    Optional<Traffic.Seen> seen =
+    Optional<CopyTraffic.Seen> seen =
         source.sending().filter(any -> isMeasuring).map(each -> each.takeSamples(recoveredNanos));
     seen.ifPresent(evidence::add);
-    stale = source.sending().filter(any -> seen.filter(Traffic.Seen::isAnyStale).isPresent());
+    stale = source.sending().filter(any -> seen.filter(CopyTraffic.Seen::isAnyStale).isPresent());
     isMeasuring = false;
     hasStoppedAny = false;
     if (isPass && source.harm().isEmpty()) {

@@ -10,10 +10,10 @@ import java.util.Optional;
  * each look takes a second.
  */
 final class NetworkWatch {
-  private record Look(List<Containers.Traffic> traffic, long nanos) {}
+  private record Look(List<Containers.NetworkView> traffic, long nanos) {}
 
   private final Containers containers;
-  private final List<Containers.Traffic> before;
+  private final List<Containers.NetworkView> before;
   private Optional<Look> earlier = Optional.empty();
   private Optional<ConnectionChange> change = Optional.empty();
   private boolean isOver;
@@ -23,13 +23,13 @@ final class NetworkWatch {
     before = containers.traffic(List.of());
   }
 
-  private List<Containers.Traffic> look() {
+  private List<Containers.NetworkView> look() {
     return containers.traffic(before.stream().flatMap(each -> each.addresses().stream()).toList());
   }
 
   /** Returns whether a client of one of these services has moved on to another service. */
   boolean showsStandbyFor(List<String> services) {
-    List<Containers.Traffic> now = look();
+    List<Containers.NetworkView> now = look();
     return services.stream().anyMatch(each -> ConnectionChange.hasMovedOn(before, now, each));
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.drive.Recorder;
+import dev.ordeal.harness.recovery.ActionRun;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.Coordinator;
 import dev.ordeal.harness.recovery.CopyEvent;
@@ -39,7 +40,7 @@ final class RecoveryCheck {
   /** How long a stack gets to work off what the traffic has queued. */
   private static final Duration BACKLOG = Duration.ofMinutes(1);
 
-  private final RunningCopy copy;
+  private final InterruptibleCopy copy;
   private final TestSuite suite;
   private final Settings settings;
   private final Coordinator coordinator;
@@ -69,13 +70,13 @@ final class RecoveryCheck {
   private Optional<RecoveryResult> checked = Optional.empty();
 
   RecoveryCheck(
-      RunningCopy copy,
+      RunningCopy running,
       Recorder recorder,
       TestSuite suite,
       Settings settings,
       Coordinator coordinator,
       boolean interruptsStart) {
-    this.copy = copy;
+    copy = new InterruptibleCopy(running);
     this.suite = suite;
     this.settings = settings;
     this.coordinator = coordinator;
@@ -206,16 +207,25 @@ final class RecoveryCheck {
     if (step instanceof WalkStep.WatchSuite watch) {
       goOn(watch(watch, patience == Patience.BRIEF), Patience.FULL);
     } else if (step instanceof WalkStep.LearnCalls) {
-      items.ifPresent(ItemClients::stop);
-      source.stop();
-      calls = calls.or(() -> Optional.of(new CallSteps(copy, runs.recorder(), runs.baseline())));
-      coordinator.tell(new CopyEvent.Learned(calls.get().learn(), calls.get().overlaps().map()));
+      coordinator.tell(
+          new CopyEvent.Learned(beginCalls().learn(), calls.orElseThrow().overlaps().map()));
+    } else if (step instanceof WalkStep.LearnStart start) {
+      coordinator.tell(new CopyEvent.LearnedStart(beginCalls().learnStart(start.service())));
+      goOn(
+          judge(RecoveryResult.of(Outcome.RECOVERED, "The calls of its start are known.")),
+          patience);
     } else if (step instanceof WalkStep.BreakCall broken) {
       items.filter(any -> brokenCall().isEmpty()).ifPresent(ItemClients::forget);
       calls
           .orElseThrow()
           .take(
               broken, patience == Patience.FIRST_LOOK ? Duration.ZERO : limit(), coordinator::tell);
+    } else if (step instanceof WalkStep.Act act) {
+      Observation command = runs.act(act.name());
+      if (command.testError().isPresent()) {
+        throw new NoVerdict(ActionRun.ofFailure(command));
+      }
+      evidence.acted(command);
     } else if (step instanceof WalkStep.Overlap overlap) {
       overlap(overlap, patience);
     } else if (step instanceof WalkStep.AwaitSuite) {
@@ -229,6 +239,13 @@ final class RecoveryCheck {
         record(judge(runs.runWhileDown()));
       }
     }
+  }
+
+  private CallSteps beginCalls() {
+    items.ifPresent(ItemClients::stop);
+    source.stop();
+    calls = calls.or(() -> Optional.of(new CallSteps(copy, runs, moments)));
+    return calls.get();
   }
 
   private void overlap(WalkStep.Overlap step, Patience patience) {
@@ -331,6 +348,9 @@ final class RecoveryCheck {
       return judge(known.get());
     }
     RecoveryRule rule = recovery(patience);
+    if (evidence.newSteps().stream().anyMatch(WalkStep.Act.class::isInstance)) {
+      rule.forgoRepeat();
+    }
     long endedNanos = copy.faults().changedAtNanos();
     Optional<CallBreaker> call = brokenCall();
     RecoveryResult result =
@@ -357,6 +377,7 @@ final class RecoveryCheck {
     Optional<String> caller =
         brokenCall().filter(any -> patience == Patience.FIRST_LOOK).map(CallBreaker::caller);
     List<String> faulted = ServiceFault.hitBy(copy.target(), evidence.newSteps());
+    boolean hitsNoNode = evidence.newSteps().stream().anyMatch(WalkStep::hitsNoNode);
     return new RecoveryRule(
         runs.baseline(),
         evidence.faults(readyNanos, runs.newExits()),
@@ -364,7 +385,14 @@ final class RecoveryCheck {
         patience,
         ServicesTarget.servicesOf(copy.target()).stream()
             .sorted(
-                Comparator.comparing(each -> Collections.disjoint(each.dependencies(), faulted)))
+                Comparator.comparing(
+                        (Service each) -> Collections.disjoint(each.dependencies(), faulted))
+                    // The restart of a server could undo an action, or make its clients begin anew.
+                    .thenComparing(
+                        each ->
+                            hitsNoNode
+                                && (faulted.contains(each.name()) || each.dependencies().isEmpty()))
+                    .thenComparing(each -> hitsNoNode && faulted.contains(each.name())))
             .map(Service::name)
             .toList(),
         () -> caller.or(coordinator::knownStuck),
@@ -382,10 +410,7 @@ final class RecoveryCheck {
       urgency = Urgency.USUAL;
       if (rule instanceof RecoveryRule recovery) {
         isSuspected = isSuspected || tellSuspicion(recovery);
-        if (!isExplained && recovery.likelyResult().isPresent()) {
-          isExplained = true;
-          coordinator.tell(evidence.explainEarly(recovery.likelyResult().get()));
-        }
+        isExplained = isExplained || tellLikelyFailure(recovery);
         recovery.stuckService().map(CopyEvent.FoundStuck::new).ifPresent(coordinator::tell);
       }
       if (next instanceof Rule.Done done) {
@@ -397,6 +422,7 @@ final class RecoveryCheck {
           urgency = recovery.urgencyAt(copy.now());
         }
       } else if (next instanceof Rule.Restart restart) {
+        brokenCall().map(CallBreaker::openConnections).ifPresent(evidence::leftOpen);
         moments.repair(restart.service());
         urgency = Urgency.HIGH;
       } else {
@@ -405,7 +431,19 @@ final class RecoveryCheck {
     }
   }
 
+  private boolean tellLikelyFailure(RecoveryRule rule) {
+    // A fault is only repeated without the tests once another copy has tried every restart.
+    Optional<RecoveryResult> likely =
+        coordinator.sparesTests() ? rule.resultWithoutRepair() : rule.likelyResult();
+    likely = likely.filter(result -> result.outcome().isFailure());
+    likely.map(evidence::explainEarly).ifPresent(coordinator::tell);
+    return likely.isPresent();
+  }
+
   private boolean tellSuspicion(RecoveryRule rule) {
+    if (brokenCall().filter(CallBreaker::mayBackOff).isPresent()) {
+      return false;
+    }
     Optional<List<String>> lines = rule.suspicion(evidence::logs).map(evidence::withDiscardedFiles);
     lines.map(CopyEvent.Suspected::new).ifPresent(coordinator::tell);
     return lines.isPresent();

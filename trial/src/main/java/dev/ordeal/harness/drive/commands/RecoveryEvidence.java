@@ -3,6 +3,7 @@ package dev.ordeal.harness.drive.commands;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Pods;
 import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.recovery.ActionRun;
 import dev.ordeal.harness.recovery.BrokenCall;
 import dev.ordeal.harness.recovery.CheckEvidence;
 import dev.ordeal.harness.recovery.CopyEvent;
@@ -14,6 +15,7 @@ import dev.ordeal.harness.recovery.ItemLedger;
 import dev.ordeal.harness.recovery.NewErrors;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.OutcomeRule;
+import dev.ordeal.harness.recovery.Outcomes;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RecoveryRule;
@@ -23,7 +25,7 @@ import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.Warnings;
 import dev.ordeal.harness.recovery.overlaps.Harm;
 import dev.ordeal.harness.recovery.overlaps.OverlapFinding;
-import dev.ordeal.harness.recovery.traffic.Traffic;
+import dev.ordeal.harness.recovery.traffic.CopyTraffic;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.walk.WalkStep;
@@ -56,6 +58,9 @@ final class RecoveryEvidence {
   /** Most stacks recover sooner, and so are spared a look at their network. */
   private static final long LASTING_NANOS = 15_000_000_000L;
 
+  /** A line that is logged later than this after an action may come from a timer. */
+  private static final long TRACES_NANOS = 10_000_000_000L;
+
   /** A start that has failed after its kill, with the last error that Ordeal saw. */
   record FailedStart(WalkStep.InterruptStart step, long killedNanos, String problem) {}
 
@@ -70,8 +75,9 @@ final class RecoveryEvidence {
     final List<Diagnosis> races = new ArrayList<>();
     Optional<RecoveryRule> rule = Optional.empty();
     Optional<BrokenCall> call = Optional.empty();
+    Optional<Observation> action = Optional.empty();
     Optional<ItemLedger.Count> items = Optional.empty();
-    Optional<Traffic.Seen> requests = Optional.empty();
+    Optional<CopyTraffic.Seen> requests = Optional.empty();
     Optional<RecoveryResult> trafficHarm = Optional.empty();
     Optional<FailedStart> failedStart = Optional.empty();
     List<String> lostReads = List.of();
@@ -79,6 +85,9 @@ final class RecoveryEvidence {
     boolean passedInFault;
     boolean hasStandby;
     boolean missesStops;
+
+    /** How many connections with an error answer their caller had left open before any restart. */
+    int leftOpen;
 
     /** The services whose health checks passed when the stack was last seen broken and unaided. */
     Set<String> healthy = Set.of();
@@ -207,6 +216,10 @@ final class RecoveryEvidence {
                     && all.stream().noneMatch(other -> needs.test(own, other)));
   }
 
+  void leftOpen(int connections) {
+    seen.leftOpen = Math.max(seen.leftOpen, connections);
+  }
+
   void add(BrokenCall call) {
     seen.call = Optional.of(call);
   }
@@ -224,11 +237,29 @@ final class RecoveryEvidence {
     seen.races.add(finding.diagnosis(lines));
   }
 
+  void acted(Observation command) {
+    seen.action = Optional.of(command);
+  }
+
+  private ActionRun examine(Observation command) {
+    long untilNanos = command.endedNanos() + TRACES_NANOS;
+    return new ActionRun(
+        command,
+        seen.requests.stream()
+                .flatMap(all -> all.outcomes().samples().stream())
+                .anyMatch(
+                    each ->
+                        each.fate() != Outcomes.Fate.ANSWERED
+                            && each.endedNanos() >= command.beganNanos())
+            || logs().values().stream()
+                .anyMatch(log -> NewErrors.hasNewLine(log, command.beganNanos(), untilNanos)));
+  }
+
   void add(ItemLedger.Count items) {
     seen.items = Optional.of(items);
   }
 
-  void add(Traffic.Seen requests) {
+  void add(CopyTraffic.Seen requests) {
     seen.requests = Optional.of(requests);
   }
 
@@ -286,8 +317,10 @@ final class RecoveryEvidence {
   void observed(Rule judge, Observation run, Rule.Next next) {
     if (!(judge instanceof RecoveryRule recovery)) {
       seen.failedOutput = run.testError().isPresent() ? run.output() : seen.failedOutput;
-      run.exits().stream()
-          .filter(exit -> !exit.isError() && copy.faults().effective() == 0)
+      run.endings().stream()
+          .filter(
+              exit ->
+                  exit.kind() == Observation.Exit.Kind.FINISHED && copy.faults().effective() == 0)
           .forEach(exit -> jobs.add(exit.service()));
       return;
     }
@@ -323,6 +356,7 @@ final class RecoveryEvidence {
             tests,
             seen.rule,
             seen.call,
+            seen.action.map(this::examine),
             seen.items,
             seen.trafficHarm,
             seen.lostReads,
@@ -333,7 +367,11 @@ final class RecoveryEvidence {
     RecoveryResult result = outcomes.judge(all);
     Optional<String> refusals = egress.refusalsBeside(result);
     result = explained(result, refusals).with(details(result, all, steps, cluster, refusals));
-    boolean tookEffect = copy.faults().effective() > soundFaults;
+    // Ordeal may restart a caller to make it repeat a call. That restart does not count as an
+    // effect.
+    boolean tookEffect =
+        copy.faults().effective() > soundFaults
+            && seen.call.filter(call -> call.hits() == 0).isEmpty();
     soundFaults = copy.faults().effective();
     doTestsPass =
         tests.outcome().isPass() || seen.rule.filter(RecoveryRule::wasRepaired).isPresent();
@@ -366,7 +404,7 @@ final class RecoveryEvidence {
                         .orElse(found))
             .toList();
     String missedOutput =
-        seen.call.flatMap(BrokenCall::missed).map(each -> each.tests().output()).orElse("");
+        seen.call.flatMap(BrokenCall::failedRun).map(Observation::output).orElse("");
     long changedNanos = copy.faults().changedAtNanos();
     long backNanos = seen.rule.map(RecoveryRule::backNanos).orElse(copy.now());
     return new RecoveryResult.Details(
@@ -382,7 +420,7 @@ final class RecoveryEvidence {
                 && steps.stream().noneMatch(WalkStep.Overlap.class::isInstance)
             ? List.of(
                 seen.timeline.impact(
-                    faultNanos(), steps, seen.requests.map(Traffic.Seen::outcomes), backNanos))
+                    faultNanos(), steps, seen.requests.map(CopyTraffic.Seen::outcomes), backNanos))
             : List.of(),
         seen.hasStandby);
   }
@@ -406,9 +444,14 @@ final class RecoveryEvidence {
                   >= LASTING_NANOS));
     }
     cluster.map(Pods.Observations::caveats).ifPresent(caveats::addAll);
-    if (seen.requests.filter(Traffic.Seen::isAnyStale).isPresent()) {
+    if (seen.requests.filter(CopyTraffic.Seen::isAnyStale).isPresent()) {
       caveats.add(
           "A repeated request kept failing after the tests had passed again, perhaps because its login or its data was gone. It is not counted from then on.");
+    }
+    if (result.outcome().isFailure()
+        && newSteps().stream().anyMatch(WalkStep.JumpClocks.class::isInstance)) {
+      caveats.add(
+          "The clocks jumped at once, so the services also missed each other's heartbeats, which a real day does not cause.");
     }
     if (result.outcome().isFailure()) {
       caveats.addAll(containers.caveatsOfFailure());
@@ -439,6 +482,10 @@ final class RecoveryEvidence {
     }
     if (result.outcome().isPass() && !seen.lostReads.isEmpty()) {
       sentences.add("Earlier data is gone: " + seen.lostReads.get(0) + ".");
+    }
+    if (result.otherCause() == RecoveryResult.OtherCause.LEFTOVERS && seen.rule.isPresent()) {
+      NewErrors.lines(logs(), faultNanos(), seen.rule.get().lastUnaided().endedNanos())
+          .forEach(line -> sentences.add("The %s has: %s.".formatted(line.label(), line.text())));
     }
     refusals
         .filter(any -> !result.outcome().isFailure())
@@ -506,7 +553,10 @@ final class RecoveryEvidence {
       case DOWNTIME -> run.ofStops(seen.stops);
       default ->
           run.ofRecovery(
-              seen.rule.orElseThrow(), network.flatMap(NetworkWatch::change), seen.healthy);
+              seen.rule.orElseThrow(),
+              network.flatMap(NetworkWatch::change),
+              seen.healthy,
+              seen.leftOpen);
     };
   }
 }

@@ -11,6 +11,7 @@ import dev.ordeal.harness.recovery.calls.RecordedRun;
 import dev.ordeal.harness.recovery.calls.Resender;
 import dev.ordeal.harness.recovery.calls.UsualAnswers;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -22,7 +23,7 @@ final class RunRecorder {
   record Ended(RecordedRun run, Observation tests) {}
 
   /** A request that was sent again. */
-  record Resent(Exchange exchange, boolean wasHit) {}
+  record Resent(Exchange exchange, Optional<RecordedRun.Hit> hit) {}
 
   private final RunningCopy copy;
   private final CallTaps taps;
@@ -76,6 +77,16 @@ final class RunRecorder {
   /** Does the same, and also hears the calls until the run is {@link #end ended}. */
   RecordedRun listenToCalls() {
     RecordedRun run = new RecordedRun(names, Optional.empty(), copy::now);
+    hearCalls(run);
+    return run;
+  }
+
+  /**
+   * Hears the calls from now on, across a restart and any number of runs. They may have new paths.
+   */
+  RecordedRun listenToStart(Optional<RecordedRun.Fault> fault) {
+    attach();
+    RecordedRun run = new RecordedRun(names.learningAgain(), fault, copy::now);
     hearCalls(run);
     return run;
   }
@@ -142,12 +153,19 @@ final class RunRecorder {
   }
 
   /** Sends a request again, and waits until its exchange passes a test, or for some seconds. */
-  Resent resend(Exchange request, Optional<RecordedRun.Fault> fault, Predicate<Exchange> isDone) {
+  Exchange resend(Exchange request, Predicate<Exchange> isDone) {
+    return resend(request, Optional.empty(), (again, run) -> isDone.test(again)).exchange();
+  }
+
+  Resent resend(
+      Exchange request,
+      Optional<RecordedRun.Fault> fault,
+      BiPredicate<Exchange, RecordedRun> isDone) {
     RecordedRun run = new RecordedRun(names, fault, copy::now);
     hearCalls(run);
     Exchange again = run.resend(request, resender());
-    copy.poll(() -> isDone.test(again), copy.now() + LONGEST_ANSWER_NANOS);
+    copy.poll(() -> isDone.test(again, run), copy.now() + LONGEST_ANSWER_NANOS);
     end(run);
-    return new Resent(again, run.hit().isPresent());
+    return new Resent(again, run.hit());
   }
 }

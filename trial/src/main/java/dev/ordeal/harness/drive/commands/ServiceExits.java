@@ -2,6 +2,7 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Observation.Exit.Kind;
 import dev.ordeal.report.secret.Secrets;
 import java.util.BitSet;
 import java.util.List;
@@ -61,8 +62,11 @@ final class ServiceExits {
         hasCrashed && !now.crashes().isEmpty()
             ? Secrets.masked(now.crashes().get(now.crashes().size() - 1))
             : "exit code " + now.exitCode();
-    return staysDown || hasCrashed
-        ? Optional.of(new Observation.Exit(now.service(), how, staysDown, hasCrashed))
-        : Optional.empty();
+    if (!staysDown && !hasCrashed) {
+      return now.unready().map(why -> new Observation.Exit(now.service(), why, Kind.UNREADY));
+    }
+    Kind ofStopped = hasCrashed ? Kind.DOWN_AFTER_CRASH : Kind.FINISHED;
+    return Optional.of(
+        new Observation.Exit(now.service(), how, staysDown ? ofStopped : Kind.CRASHED));
   }
 }

@@ -26,6 +26,7 @@ final class TestRuns {
   private final TestSuite suite;
   private final Settings settings;
   private final Coordinator coordinator;
+  private final CommandHistory history;
   private final Optional<ItemClients> items;
   private final SuiteRunner tests;
   private final ServiceExits exits;
@@ -53,6 +54,7 @@ final class TestRuns {
     this.suite = suite;
     this.settings = settings;
     this.items = items;
+    this.history = history;
     this.coordinator = coordinator;
     containers = copy.containers();
     exits = new ServiceExits(containers);
@@ -118,6 +120,23 @@ final class TestRuns {
       }
     }
     return false;
+  }
+
+  /** Runs one of the user's own faults, in one replica or on the host. */
+  Observation act(String name) {
+    TestSuite.Check command = suite.actions().get(name);
+    if (command instanceof TestSuite.OnHost) {
+      awaitIdle(); // A copy has only one turn at a time.
+    }
+    SuiteRunner runner =
+        new SuiteRunner(
+            copy.scheduler(),
+            history,
+            PlacedCheck.of(copy, command).subList(0, 1),
+            OptionalInt::empty,
+            coordinator);
+    return copy.await(
+        then -> runner.run(settings.get(CommandWorkload.LIMIT), Urgency.HIGH, () -> {}, then));
   }
 
   /** Returns a new recorder, which knows no names and no answers. */

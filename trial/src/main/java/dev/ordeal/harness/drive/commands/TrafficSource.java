@@ -1,6 +1,7 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.Pods;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.Coordinator;
 import dev.ordeal.harness.recovery.CopyEvent;
@@ -12,7 +13,7 @@ import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.recovery.TrafficNote;
 import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
-import dev.ordeal.harness.recovery.traffic.Traffic;
+import dev.ordeal.harness.recovery.traffic.CopyTraffic;
 import dev.ordeal.harness.walk.Call;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +45,7 @@ final class TrafficSource {
   private final TestRuns runs;
   private final Coordinator coordinator;
   private Optional<TrafficRecorder> recorder = Optional.empty();
-  private Optional<Traffic> traffic = Optional.empty();
+  private Optional<CopyTraffic> traffic = Optional.empty();
   private long recordedNanos;
   private int runsAtRecording;
 
@@ -66,8 +67,8 @@ final class TrafficSource {
   }
 
   /** Returns the traffic, while it is sent. */
-  Optional<Traffic> sending() {
-    return traffic.filter(Traffic::isSending);
+  Optional<CopyTraffic> sending() {
+    return traffic.filter(CopyTraffic::isSending);
   }
 
   /** Sets what may be sent again, until repeated reads seem to lead outside. */
@@ -93,7 +94,7 @@ final class TrafficSource {
   /** Returns why the tests can no longer judge this copy, if its traffic may be the cause. */
   Optional<RecoveryResult> harm() {
     return traffic
-        .filter(Traffic::isRateLimited)
+        .filter(CopyTraffic::isRateLimited)
         .map(
             any ->
                 blamed(
@@ -156,7 +157,7 @@ final class TrafficSource {
     }
     recordedNanos = copy.now();
     runsAtRecording = runs.tests().runs();
-    Traffic made = traffic.get();
+    CopyTraffic made = traffic.get();
     boolean isSending = made.begin();
     tell(isSending ? made.note() : UNREPEATABLE);
     Observation run = runs.run();
@@ -179,13 +180,17 @@ final class TrafficSource {
     }
     try {
       if (!runs.resender().open(both.get().later())) {
-        return Optional.of("they send no request in plain HTTP to another container");
+        return Optional.of(
+            copy.containers() instanceof Pods
+                ? "Ordeal sees only requests through --port, and they send none of those in plain HTTP"
+                : "they send no request in plain HTTP to another container");
       }
     } catch (EnvironmentException e) {
       return Optional.of("Ordeal cannot send their requests again: " + e.getMessage());
     }
     traffic =
-        Optional.of(new Traffic(both.get().earlier(), both.get().later(), runs.resender(), copy));
+        Optional.of(
+            new CopyTraffic(both.get().earlier(), both.get().later(), runs.resender(), copy));
     return Optional.empty();
   }
 
@@ -211,7 +216,7 @@ final class TrafficSource {
    * through as many runs of the tests, without a fault.
    */
   List<String> findLostReads(Duration limit) {
-    Optional<Traffic> old = traffic;
+    Optional<CopyTraffic> old = traffic;
     if (old.isEmpty() || old.get().readAgain().lost().isEmpty()) {
       return List.of();
     }
@@ -229,7 +234,7 @@ final class TrafficSource {
   }
 
   void stop() {
-    traffic.ifPresent(Traffic::stop);
+    traffic.ifPresent(CopyTraffic::stop);
     traffic = Optional.empty();
   }
 }

@@ -4,6 +4,33 @@
  * dev.ordeal.harness.drive.commands.CommandWalk} and {@link
  * dev.ordeal.harness.drive.commands.CommandChecker}.
  *
+ * <p>{@code RecoveryCheck} judges a stack by its ordinary tests instead. Its parts do the
+ * following:
+ *
+ * <ul>
+ *   <li>They send traffic. {@code TrafficSource} makes a {@code CopyTraffic} from two recorded runs
+ *       of the tests, and {@code FaultMoments} gets its requests under way just before each fault.
+ *       Every request of Ordeal passes the {@code Resender}, which enforces the setting {@code
+ *       traffic}, and is sent by {@code relay.pl}.
+ *   <li>They keep repeated requests inside. An {@code EgressGuard} runs {@code egress.pl} in the
+ *       engine's network, and asks the copy's {@code Egress} about each connection that leaves. The
+ *       {@code EgressPolicy} of the search closes or opens the way out, and {@code EgressCheck}
+ *       derives what may be repeated.
+ *   <li>They break single calls. {@code CallTaps} run {@code calls.pl} in each container's network,
+ *       and report the calls of one run to a {@code RecordedRun}, from which the {@code CallMap} is
+ *       learned. A {@code CallBreaker} breaks the call, and {@code CallerRestarts} kills its caller
+ *       where the fault needs that.
+ *   <li>They overlap requests. A {@code SteppedRun} lets the requests of the tests go one by one,
+ *       and {@code OverlapSteps} measures the orders that could explain an overlap.
+ *   <li>They look for lost work. {@code ItemClients} hand in items around each fault, and an {@code
+ *       ItemLedger} counts how often each was finished.
+ *   <li>They interrupt a first start. {@code InterruptedStart} kills a service amid its calls, and
+ *       {@code FirstStart} judges the result.
+ *   <li>They explain the result. {@code RecoveryEvidence} collects logs and connections, from which
+ *       {@code FailedRun} makes the {@code Diagnosis}, and {@code Warnings} finds what a stack did
+ *       wrong although it recovered.
+ * </ul>
+ *
  * <p>This package is internal.
  */
 package dev.ordeal.harness.drive.commands;

@@ -7,10 +7,12 @@ import dev.ordeal.harness.drive.commands.StepRunner;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Pods;
+import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.recovery.DiscardedFiles;
 import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.harness.walk.InjectionText;
+import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.nemesis.Capability;
@@ -230,6 +232,24 @@ public class FaultInjector {
       begin(place, new DnsFault((Containers) deployment, node), all);
     }
     all.run();
+  }
+
+  void refuse(WalkStep.RefuseHost step, Runnable then) {
+    Join all = new Join(then);
+    ((Containers) deployment)
+        .egress()
+        .map(way -> new OutsideOutage(way, step.address()))
+        .ifPresent(fault -> begin(place(fault), fault, all));
+    all.run();
+  }
+
+  void jumpClocks(long nanos, Runnable then) {
+    ((SimulatedPrograms) deployment).jumpClocks(nanos);
+    note(
+        WalkStep.JumpClocks.WORD,
+        cluster.nodes(),
+        "its clock moved ahead by " + TimeText.of(nanos));
+    then.run();
   }
 
   void injectIntoPods(WalkStep.OfPods step, String node, Runnable then) {

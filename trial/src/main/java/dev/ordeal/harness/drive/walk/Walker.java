@@ -276,6 +276,12 @@ public final class Walker implements Walk.Position {
               then);
     } else if (step instanceof WalkStep.AtCall broken) {
       breakCall(broken, commands.orElseThrow(), then);
+    } else if (step instanceof WalkStep.Act act) {
+      act(act, commands.orElseThrow(), then);
+    } else if (step instanceof WalkStep.RefuseHost host) {
+      commands.orElseThrow().injecting(() -> faults.refuse(host, then));
+    } else if (step instanceof WalkStep.JumpClocks jump) {
+      faults.jumpClocks(jump.nanos(), then);
     } else if (step instanceof WalkStep.Run || step instanceof WalkStep.OfSuite) {
       commands.orElseThrow().take(step, then);
     } else if (step instanceof WalkStep.Move) {
@@ -324,9 +330,21 @@ public final class Walker implements Walk.Position {
         new WalkStep.LearnCalls(),
         () ->
             faults.during(
-                new BrokenCallFault(step, nodes, tests::brokenCalls),
-                end -> tests.take(step, end),
-                then));
+                StepFault.of(step, nodes, tests::brokenCalls), end -> tests.take(step, end), then));
+  }
+
+  /**
+   * Whether the command has changed anything shows only later, so the check of the recovery decides
+   * that.
+   */
+  private void act(WalkStep.Act step, StepRunner tests, Runnable then) {
+    StepFault fault =
+        new StepFault(
+            WalkStep.Act.WORD,
+            step,
+            List.of(step.name()),
+            () -> Optional.of("its command has run"));
+    tests.injecting(() -> faults.during(fault, end -> tests.take(step, end), then));
   }
 
   private void noteDiscarded(DiscardedFiles files) {

@@ -91,13 +91,13 @@ final class ComposeSettings {
   private static boolean isOwn(Settings among, String name) {
     return HostAccess.SETTINGS.contains(name)
         ? among.find(name).equals(NONE.find(name))
-        : NONE.find(name).isPresent();
+        : NONE.find(name).isPresent() || StackSettings.isAction(name);
   }
 
   static Settings own(Settings merged) {
     Map<String, Object> own = new LinkedHashMap<>(merged.changes());
     own.keySet().removeIf(name -> !isOwn(merged, name));
-    return NONE.with(own);
+    return StackSettings.withActions(NONE, own);
   }
 
   static Map<String, Object> ofClients(Settings merged) {

@@ -146,7 +146,9 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
     return settings.containsKey(files) && target.settings().find(files).isEmpty()
         ? create(
             target,
-            ComposeSettings.merged(ComposeSettings.NONE, target).with(settings),
+            ComposeSettings.merged(
+                    StackSettings.withActions(ComposeSettings.NONE, actionsIn(settings)), target)
+                .with(settings),
             HostAccess.NONE)
         : Optional.of(settings)
             .filter(any -> Judge.of(target) == Judge.TEST_COMMANDS)
@@ -154,9 +156,17 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
             .orElseGet(() -> target.with(settings));
   }
 
+  private static Map<String, Object> actionsIn(Map<String, Object> settings) {
+    Map<String, Object> actions = new TreeMap<>(settings);
+    actions.keySet().removeIf(name -> !StackSettings.isAction(name));
+    return actions;
+  }
+
   /** Returns the stack of some settings for Docker, where its own tests judge it. */
   public static ComposeTarget onDocker(Map<String, Object> settings, HostAccess host) {
-    Settings own = ComposeSettings.NONE.with(settings).with(ComposeSettings.ON_DOCKER, true);
+    Settings own =
+        StackSettings.withActions(ComposeSettings.NONE, settings)
+            .with(ComposeSettings.ON_DOCKER, true);
     own = host.tests().isEmpty() ? own : own.with(ComposeSettings.TESTS, HostAccess.ON_HOST);
     return create(new TestCommandsTarget(), own, host);
   }

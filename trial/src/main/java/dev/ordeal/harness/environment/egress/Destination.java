@@ -23,6 +23,11 @@ public record Destination(String service, List<String> hosts, int port, boolean 
         .collect(Collectors.joining(" or ", service + " to ", isUdp ? " by UDP" : ""));
   }
 
+  /** Returns its host and its port under each of its names, such as {@code mail.example.org:25}. */
+  public List<String> addresses() {
+    return hosts.stream().map(this::withPort).toList();
+  }
+
   private String withPort(String host) {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -28,6 +29,13 @@ public final class Egress {
   private volatile Supplier<Request> underWay = () -> Request.NONE;
   private final Set<Destination> unasked = new LinkedHashSet<>();
   private volatile Consumer<Destination> listener = to -> {};
+  private volatile Runnable askAgain = () -> {};
+
+  /** What the stack has used since the first of the runs of the tests that have passed. */
+  private final Set<Destination> usedInRuns = new LinkedHashSet<>();
+
+  private Optional<String> unreachable = Optional.empty();
+  private long refusedInOutage;
   private long usesBesideWrites;
   private boolean hasOpened;
   private boolean hasEndedStart;
@@ -47,6 +55,55 @@ public final class Egress {
     return policy;
   }
 
+  /**
+   * Sets what makes the connections to shared hosts report their next data, which they otherwise do
+   * not.
+   */
+  public void setAskAgain(Runnable action) {
+    askAgain = action;
+  }
+
+  /** Hears that the first of the runs begins which may show that the stack works. */
+  public synchronized void beginRuns() {
+    usedInRuns.clear();
+    askAgain.run();
+  }
+
+  /**
+   * Hears of a connection that may leave, or of its data. Returns false if its host has an outage.
+   */
+  public synchronized boolean reaches(Destination to) {
+    if (unreachable.filter(to.addresses()::contains).isPresent()) {
+      refusedInOutage++;
+      return false;
+    }
+    if (!hasEndedStart && !to.isUdp()) {
+      usedInRuns.add(to);
+    }
+    return true;
+  }
+
+  /** Begins the outage of one of the {@link Destination#addresses}. */
+  public synchronized void beginOutage(String address) {
+    unreachable = Optional.of(address);
+    refusedInOutage = 0;
+    askAgain.run();
+  }
+
+  public synchronized long refusedInOutage() {
+    return refusedInOutage;
+  }
+
+  public synchronized void endOutage() {
+    unreachable = Optional.empty();
+  }
+
+  /** Returns whether a connection to a host that is not shared would leave. */
+  public synchronized boolean isOpen() {
+    State state = policy.state();
+    return state == State.UNDECIDED ? hasOpened : state != State.CLOSED;
+  }
+
   /** Hears of a new connection, and returns whether it may leave. */
   public synchronized boolean connects(Destination to) {
     sends(to);
@@ -56,7 +113,7 @@ public final class Egress {
         state == State.UNDECIDED
             && mayOpen
             && now - firstRefusedNanos.getOrDefault(to, now) > policy.patienceNanos();
-    boolean leaves = state == State.UNDECIDED ? hasOpened : state != State.CLOSED;
+    boolean leaves = isOpen();
     if (!leaves) {
       firstRefusedNanos.putIfAbsent(to, now);
       refusedSincePass.add(to);
@@ -106,6 +163,7 @@ public final class Egress {
   /** Tells the policy whether the stack has called the outside by itself so far. */
   public synchronized void endStart() {
     hasEndedStart = true;
+    policy.use(usedInRuns);
     unasked.stream().findFirst().ifPresent(policy::calledUnasked);
   }
 

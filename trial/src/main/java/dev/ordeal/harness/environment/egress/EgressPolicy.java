@@ -55,6 +55,7 @@ public final class EgressPolicy {
   /** The destinations without which the tests have passed. */
   private final Set<Destination> needless = new LinkedHashSet<>();
 
+  private final Set<String> used = new LinkedHashSet<>();
   private Optional<Destination> unasked = Optional.empty();
 
   public synchronized State state() {
@@ -140,6 +141,18 @@ public final class EgressPolicy {
       state = State.UNDECIDED;
       isNeedSuspected = false;
     }
+  }
+
+  synchronized void use(Set<Destination> some) {
+    some.forEach(each -> used.add(each.addresses().get(0)));
+  }
+
+  /**
+   * Returns the hosts outside, with their ports, that the stack has used while its tests first
+   * passed.
+   */
+  public synchronized List<String> used() {
+    return List.copyOf(used);
   }
 
   synchronized void passedWithout(Set<Destination> some) {

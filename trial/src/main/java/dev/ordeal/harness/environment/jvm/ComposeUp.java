@@ -111,14 +111,14 @@ final class ComposeUp {
         .toList();
   }
 
-  List<Containers.Traffic> traffic() {
+  List<Containers.NetworkView> traffic() {
     return replicas.keySet().stream()
         .map(machines)
         .filter(JvmMachine::runs)
         .map(each -> each.host().network())
         .map(
             network ->
-                new Containers.Traffic(
+                new Containers.NetworkView(
                     serviceOn(network.name()),
                     List.of(network.address().getHostAddress()),
                     network.openConnections().stream()

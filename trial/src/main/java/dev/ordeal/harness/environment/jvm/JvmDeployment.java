@@ -20,7 +20,6 @@ import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.compose.ServiceState;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.local.link.Traffic;
 import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.installed.SharedFiles;
@@ -513,6 +512,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public void jumpClocks(long nanos) {
+    everyMachine.values().forEach(machine -> machine.host().skipTime(nanos));
+  }
+
+  @Override
   public void pauseClients(long untilNanos) {
     clients.pause(untilNanos);
   }
@@ -616,7 +620,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
-  public List<Traffic> traffic(List<String> formerAddresses) {
+  public List<NetworkView> traffic(List<String> formerAddresses) {
     return compose.orElseThrow().traffic();
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.recovery.calls;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.walk.Call;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,18 +17,21 @@ import java.util.stream.Stream;
  * The calls that each run of the tests causes, in their order.
  *
  * @param pooled the callers that keep their connections to a dependency for further requests
+ * @param callers the services that work on the requests, or make any of the calls
  * @param remarks say what limits it
  * @param obstacle says why it has no call
  */
 public record CallMap(
     List<CallMap.Entry> entries,
     Set<Call.Pair> pooled,
+    List<String> callers,
     List<String> remarks,
     Optional<String> obstacle) {
   /**
    * A call.
    *
-   * @param position its place among the {@code calls} of its request, from 1
+   * @param position its place among the {@code calls} of its request, from 1. A worker's calls come
+   *     after those
    */
   public record Entry(Call call, int position, int calls, boolean hasReply) {}
 
@@ -42,20 +46,25 @@ public record CallMap(
     Map<Optional<Call.Request>, Integer> totals = new HashMap<>();
     for (SeenCall each : second.calls()) {
       each.inRequest().filter(earlier::contains).ifPresent(call -> placed.add(each.kind()));
-      each.inRequest().ifPresent(call -> totals.merge(call.request(), 1, Integer::sum));
+      each.exchange()
+          .flatMap(any -> each.inRequest())
+          .ifPresent(call -> totals.merge(call.request(), 1, Integer::sum));
     }
     Map<Optional<Call.Request>, Integer> positions = new HashMap<>();
+    Map<Optional<Call.Request>, Integer> afterRequest = new HashMap<>(totals);
     List<Entry> entries = new ArrayList<>();
     for (SeenCall each : second.calls()) {
-      each.inRequest().ifPresent(call -> positions.merge(call.request(), 1, Integer::sum));
+      each.exchange()
+          .flatMap(any -> each.inRequest())
+          .ifPresent(call -> positions.merge(call.request(), 1, Integer::sum));
       Optional<Call> call =
           placed.contains(each.kind()) ? each.inRequest() : Optional.of(each.inRun());
       if (call.filter(earlier::contains).isPresent()) {
         Optional<Call.Request> request = call.get().request();
         int position =
-            request.isPresent()
+            request.isPresent() && each.exchange().isPresent()
                 ? positions.get(request)
-                : positions.merge(request, 1, Integer::sum);
+                : afterRequest.merge(request, 1, Integer::sum);
         entries.add(
             new Entry(
                 call.get(), position, totals.getOrDefault(request, position), each.isAnswered()));
@@ -67,16 +76,23 @@ public record CallMap(
             .distinct()
             .filter(second::reusesConnections)
             .collect(Collectors.toSet());
+    List<String> callers =
+        Stream.concat(
+                second.requests().stream().map(Exchange::service),
+                entries.stream().map(each -> each.call().caller()))
+            .distinct()
+            .toList();
     return entries.isEmpty()
         ? new CallMap(
             entries,
             pooled,
+            callers,
             List.of(),
             Optional.of(
                 second.calls().isEmpty()
                     ? "the tests cause no call from one service to another"
                     : "the tests cause different calls in each run"))
-        : new CallMap(entries, pooled, remarks(second), Optional.empty());
+        : new CallMap(entries, pooled, callers, remarks(second), Optional.empty());
   }
 
   private static List<String> remarks(RecordedRun run) {
@@ -93,15 +109,75 @@ public record CallMap(
     return remarks;
   }
 
+  /**
+   * Returns the first call of each kind that a service has made since its start, and that no steady
+   * run has. Of calls without a name, that is only the first to a dependency that is not called
+   * otherwise.
+   */
+  public static List<Entry> madeOnce(String service, RecordedRun start, List<RecordedRun> steady) {
+    Set<Call> usual =
+        steady.stream()
+            .flatMap(run -> run.calls().stream())
+            .map(SeenCall::kind)
+            .collect(Collectors.toSet());
+    Set<Call.Pair> pairs = usual.stream().map(Call::pair).collect(Collectors.toSet());
+    List<Entry> entries = new ArrayList<>();
+    // A call in a request is the likelier to fill a cache.
+    for (SeenCall each :
+        start.calls().stream()
+            .sorted(Comparator.comparing(call -> call.exchange().isEmpty()))
+            .toList()) {
+      Call call = each.inRun();
+      if (call.equals(each.kind())
+          && call.caller().equals(service)
+          && each.isAnswered()
+          && !usual.contains(call)
+          && (!call.name().isEmpty() || !pairs.contains(call.pair()))) {
+        entries.add(
+            new Entry(
+                call.with(Call.When.AFTER_START), entries.size() + 1, entries.size() + 1, true));
+      }
+    }
+    return entries;
+  }
+
+  /** Returns whether a call is the one with which a worker fetches its job. */
+  public boolean beginsJob(Call call) {
+    return call.when() == Call.When.AFTER_REQUEST
+        && entries.stream()
+            .map(Entry::call)
+            .filter(
+                each ->
+                    each.caller().equals(call.caller()) && each.request().equals(call.request()))
+            .limit(1)
+            .anyMatch(first -> first.kind().equals(call.kind()));
+  }
+
+  /** Returns how many calls like this one its request or its job makes in each run. */
+  public long count(Call call) {
+    return entries.stream()
+        .map(Entry::call)
+        .filter(each -> each.at(each.request(), call.number()).with(each.when()).equals(call))
+        .count();
+  }
+
   public CallMap withRemark(String words) {
     return new CallMap(
-        entries, pooled, Stream.concat(remarks.stream(), Stream.of(words)).toList(), obstacle);
+        entries,
+        pooled,
+        callers,
+        Stream.concat(remarks.stream(), Stream.of(words)).toList(),
+        obstacle);
   }
 
   /** Returns such as {@code call 14 of 14}, if a call is known and belongs to a request. */
   public Optional<String> positionOf(Call call) {
     return entries.stream()
-        .filter(each -> each.call().equals(call) && call.request().isPresent())
+        .filter(
+            each ->
+                each.call().equals(call)
+                    && call.request().isPresent()
+                    && call.when() == Call.When.IN_RUN)
         .findFirst()
         .map(each -> "call %s of %s".formatted(each.position(), each.calls()));
   }

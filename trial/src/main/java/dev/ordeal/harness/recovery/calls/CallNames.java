@@ -83,6 +83,32 @@ public final class CallNames {
     isLearning = false;
   }
 
+  /** Returns names that begin with what these have learned, and go on learning. */
+  public synchronized CallNames learningAgain() {
+    CallNames next = new CallNames();
+    next.segments.addAll(segments);
+    return next;
+  }
+
+  /** Returns whether a call of this name has its effect once more each time that it is sent. */
+  public static boolean addsUp(String name) {
+    return name.matches(
+        "(POST|PATCH|INSERT|COMMIT|EXEC|[HZ]?(INCR|DECR)(BY)?|[LR]PUSH|XADD|PUBLISH|APPEND)( .*)?");
+  }
+
+  static boolean mayBlock(String name) {
+    return name.matches("|B[LRZ]\\w+|XREAD\\w*");
+  }
+
+  static boolean beginsTransaction(String name) {
+    return name.matches("BEGIN|START");
+  }
+
+  /** Returns whether a call that is not in plain HTTP may fetch data to keep. */
+  static boolean mayFetch(String name) {
+    return name.matches("|SELECT .+|FIND|[HM]?GET|HMGET|HGETALL|SMEMBERS");
+  }
+
   static boolean isHttp(byte[] beginning) {
     return HTTP.matcher(new String(beginning, ISO_8859_1)).find();
   }

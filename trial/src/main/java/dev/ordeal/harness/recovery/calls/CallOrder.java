@@ -23,6 +23,12 @@ public final class CallOrder {
   /** Most pools have 5 to 25 connections. */
   private static final int REPEATS = 32;
 
+  /** Each of these faults costs a start of its caller. */
+  private static final int MOST_KILLS = 8;
+
+  private static final int MOST_HTTP_CALLS_OF_START = 6;
+  private static final int MOST_OTHER_CALLS_OF_START = 3;
+
   private enum Rank {
     COMMIT,
     NEW_WRITE,
@@ -34,7 +40,10 @@ public final class CallOrder {
     LITTLE_NEWS
   }
 
-  private record Lane(Rank rank, Call.Pair pair, Optional<String> request) {}
+  private record Lane(Rank rank, Call.Pair pair, Optional<String> request, boolean isErrorAnswer) {}
+
+  /** What one service does for one request. */
+  private record Work(String caller, Optional<Call.Request> request, Call.When when) {}
 
   private record Role(Kind kind, Call.Pair pair) {}
 
@@ -58,16 +67,82 @@ public final class CallOrder {
             .collect(Collectors.toSet());
   }
 
-  /** Returns both ways for each call, and then a held reply for each caller and dependency. */
+  /**
+   * Returns the quick faults of each call, the kills of callers, and a held reply for each caller
+   * and dependency.
+   */
   public static List<BreakCall> of(CallMap map) {
     CallOrder order = new CallOrder(map);
     map.entries().forEach(order::add);
-    return Stream.concat(
-            order.ranked.stream()
-                .sorted(Comparator.comparing(Ranked::rank).thenComparing(Ranked::place))
-                .map(Ranked::step),
+    return Stream.of(
+            order.sorted(),
+            new CallOrder(map).kills(),
             toHold(map).stream().map(entry -> step(CallFault.HOLD_REPLY, entry, 0)))
+        .flatMap(some -> some)
         .toList();
+  }
+
+  private Stream<BreakCall> sorted() {
+    return ranked.stream()
+        .sorted(Comparator.comparing(Ranked::rank).thenComparing(Ranked::place))
+        .map(Ranked::step);
+  }
+
+  /**
+   * Returns the faults of calls that are made only once. The writes of a start are left to the
+   * column 'first start'.
+   */
+  public static List<BreakCall> ofStart(List<CallMap.Entry> entries) {
+    Stream<BreakCall> ofHttp =
+        entries.stream()
+            .filter(each -> CallNames.isOfHttp(each.call().name()))
+            .limit(MOST_HTTP_CALLS_OF_START)
+            .flatMap(
+                each ->
+                    Stream.of(
+                        step(CallFault.ANSWER_503, each, 0), step(CallFault.DROP_CALL, each, 0)));
+    Stream<BreakCall> others =
+        entries.stream()
+            .filter(each -> CallNames.mayFetch(each.call().name()))
+            .limit(MOST_OTHER_CALLS_OF_START)
+            .map(each -> step(CallFault.DROP_CALL, each, 0));
+    return Stream.concat(ofHttp, others).toList();
+  }
+
+  /**
+   * A caller dies between two writes of a request, and after each write of a job. A transaction is
+   * one write.
+   */
+  private Stream<BreakCall> kills() {
+    Map<Work, List<CallMap.Entry>> writes = new LinkedHashMap<>();
+    Set<Call.Pair> inTransaction = new HashSet<>();
+    for (CallMap.Entry entry : map.entries()) {
+      Call call = entry.call();
+      Kind kind = kindOf(entry);
+      if (CallNames.beginsTransaction(call.name())) {
+        inTransaction.add(call.pair());
+      } else if (kind == Kind.COMMIT || call.name().equals("ROLLBACK")) {
+        inTransaction.remove(call.pair());
+      }
+      if ((kind == Kind.WRITE || kind == Kind.COMMIT) && !inTransaction.contains(call.pair())) {
+        writes
+            .computeIfAbsent(
+                new Work(call.caller(), call.request(), call.when()), any -> new ArrayList<>())
+            .add(entry);
+      }
+    }
+    Set<Call> seen = new HashSet<>();
+    writes.forEach(
+        (work, all) -> {
+          for (CallMap.Entry each :
+              work.when() == Call.When.AFTER_REQUEST ? all : all.subList(0, all.size() - 1)) {
+            boolean isNew = seen.add(each.call().kind()) || each.call().name().isEmpty();
+            add(step(CallFault.KILL_CALLER, each, 0), isNew ? Rank.NEW_WRITE : Rank.FURTHER_WRITE);
+          }
+        });
+    Map<String, Integer> counts = new HashMap<>();
+    return sorted().toList().stream()
+        .filter(step -> counts.merge(step.call().caller(), 1, Integer::sum) <= MOST_KILLS);
   }
 
   /** Returns the same fault for a request that cannot be sent again: the tests repeat it. */
@@ -96,23 +171,39 @@ public final class CallOrder {
     boolean isRepeated =
         entry.hasReply()
             && (seenRoles.add(new Role(kind, call.pair())) || (hasNewName && isPooled));
-    Rank rank = entry.hasReply() ? rank(kind, isNew, call) : Rank.LITTLE_NEWS;
+    Rank rank =
+        entry.hasReply() || (isPooled && kind != Kind.OTHER)
+            ? rank(kind, isNew, call)
+            : Rank.LITTLE_NEWS;
     add(step(CallFault.DROP_CALL, entry, isRepeated ? REPEATS : 0), rank);
     if (entry.hasReply()) {
       add(
           step(CallFault.DROP_REPLY, entry, 0),
           kind == Kind.OTHER || kind == Kind.BEGIN ? Rank.LITTLE_NEWS : rank);
     }
+    if (entry.hasReply() && CallNames.isOfHttp(call.name())) {
+      add(step(CallFault.ANSWER_503, entry, hasNewName ? REPEATS : 0), rank);
+      if (hasNewName) {
+        add(step(CallFault.ANSWER_429, entry, REPEATS), Rank.FURTHER_WRITE);
+      }
+    }
   }
 
   private static BreakCall step(CallFault way, CallMap.Entry entry, int resends) {
     OptionalInt position =
-        entry.call().request().isPresent() ? OptionalInt.of(entry.position()) : OptionalInt.empty();
+        entry.call().request().isPresent() && entry.call().when() == Call.When.IN_RUN
+            ? OptionalInt.of(entry.position())
+            : OptionalInt.empty();
     return new BreakCall(way, entry.call(), position, 1, resends);
   }
 
   private void add(BreakCall step, Rank rank) {
-    Lane lane = new Lane(rank, step.call().pair(), step.call().request().map(Call.Request::name));
+    Lane lane =
+        new Lane(
+            rank,
+            step.call().pair(),
+            step.call().request().map(Call.Request::name),
+            step.way().isErrorAnswer());
     ranked.add(new Ranked(step, rank, places.merge(lane, 1, Integer::sum)));
   }
 
@@ -146,10 +237,13 @@ public final class CallOrder {
   private static Collection<CallMap.Entry> toHold(CallMap map) {
     Map<Call.Pair, CallMap.Entry> chosen = new LinkedHashMap<>();
     Comparator<Call> fitness =
-        Comparator.comparing((Call call) -> call.request().isPresent())
+        Comparator.comparing(
+                (Call call) -> call.request().isPresent() && call.when() == Call.When.IN_RUN)
             .thenComparing(call -> !call.name().isEmpty());
     for (CallMap.Entry entry : map.entries()) {
-      if (entry.hasReply()) {
+      // A worker may wait for a job for ever.
+      if (entry.hasReply()
+          && !(map.beginsJob(entry.call()) && CallNames.mayBlock(entry.call().name()))) {
         chosen.merge(
             entry.call().pair(),
             entry,

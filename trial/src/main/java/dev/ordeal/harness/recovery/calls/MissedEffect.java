@@ -50,10 +50,10 @@ public final class MissedEffect {
         .filter(effect -> !effect.lookedUsual || !effect.showsWrite(effect.missed));
   }
 
-  /** A worker's call belongs to no request, and may do the work of the last write. */
+  /** A call that belongs to no request may do the work of the last write. */
   private static Optional<Exchange> writeOf(RecordedRun.Hit hit, List<Exchange> all) {
     return hit.call()
-        .exchange()
+        .cause()
         .or(() -> last(all.stream().limit(hit.requests()).filter(each -> !each.isRead()).toList()));
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.walk.Call;
 import dev.ordeal.report.search.CallFault;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,8 +31,20 @@ public final class RecordedRun implements CallTaps.Listener {
 
   private static final long MOST_BYTES = 32 << 20;
 
-  /** Breaks the first call that passes a test. */
-  public record Fault(CallFault way, Predicate<SeenCall> target) {}
+  /**
+   * Breaks the first call that passes a test.
+   *
+   * @param whenAimed hears in the thread of a tap that this call has come
+   */
+  public record Fault(CallFault way, Predicate<SeenCall> target, Consumer<RecordedRun> whenAimed) {
+    public Fault(CallFault way, Predicate<SeenCall> target) {
+      this(way, target, run -> {});
+    }
+
+    private boolean fits(SeenCall call) {
+      return target.test(call) && (!way.isErrorAnswer() || CallNames.isOfHttp(call.inRun().name()));
+    }
+  }
 
   /**
    * The call that was broken.
@@ -55,6 +70,13 @@ public final class RecordedRun implements CallTaps.Listener {
 
   private final List<Exchange> waiting = new ArrayList<>();
   private Optional<CallTaps.Handle> heldReply = Optional.empty();
+
+  /** The request whose job each worker has begun last. */
+  private final Map<String, Exchange> jobs = new HashMap<>();
+
+  /** A caller that is about to be killed. Its further calls never arrive. */
+  private Optional<String> dying = Optional.empty();
+
   private boolean holdsRequests;
   private boolean hasOverlaps;
 
@@ -90,7 +112,43 @@ public final class RecordedRun implements CallTaps.Listener {
     if ((caller.isPresent() ? calls : requests).size() >= MOST) {
       return Decision.PASS;
     }
-    return caller.isPresent() ? called(call, caller.get(), beginning) : requested(call, beginning);
+    return caller.isPresent()
+        ? called(call, caller.get(), beginning, /* isAtReply= */ false)
+        : requested(call, beginning);
+  }
+
+  /** A call that has waited for a job counts as the first of that job. */
+  @Override
+  public synchronized Decision heardAtReply(CallTaps.Handle call, String caller, byte[] beginning) {
+    boolean beginsJob =
+        !isFull()
+            && exchangeOf(caller).isEmpty()
+            && latestWriteTo(call.service())
+                .filter(write -> !write.equals(jobs.get(caller)))
+                .isPresent();
+    return beginsJob ? called(call, caller, beginning, /* isAtReply= */ true) : Decision.PASS;
+  }
+
+  private Optional<Exchange> latestWriteTo(String dependency) {
+    return requests.stream()
+        .filter(each -> !each.isRead() && each.involves(dependency))
+        .reduce((earlier, later) -> later);
+  }
+
+  /**
+   * Returns the request whose job a worker does. That job begins with the worker's first call to a
+   * service that the request has written to, so that a poll is counted from the one that can find
+   * the job.
+   */
+  private Optional<Exchange> jobOf(String worker, String dependency) {
+    latestWriteTo(dependency)
+        .ifPresent(
+            write ->
+                jobs.merge(
+                    worker,
+                    write,
+                    BinaryOperator.maxBy(Comparator.comparingInt(requests::indexOf))));
+    return Optional.ofNullable(jobs.get(worker));
   }
 
   private Decision requested(CallTaps.Handle handle, byte[] beginning) {
@@ -138,15 +196,29 @@ public final class RecordedRun implements CallTaps.Listener {
     return hasOverlaps;
   }
 
-  private Decision called(CallTaps.Handle handle, String caller, byte[] beginning) {
-    String name = names.of(beginning);
+  private Decision called(
+      CallTaps.Handle handle, String caller, byte[] beginning, boolean isAtReply) {
+    Call kind = new Call(Optional.empty(), caller, handle.service(), names.of(beginning), 1);
     Optional<Exchange> exchange = exchangeOf(caller);
     exchange.ifPresent(each -> each.involve(handle.service()));
+    Optional<Exchange> job =
+        exchange.isPresent() ? Optional.empty() : jobOf(caller, handle.service());
+    Optional<Call> inRequest =
+        exchange
+            .map(each -> next(kind.at(Optional.of(each.request()), 1)))
+            .or(
+                () ->
+                    job.map(
+                        each ->
+                            next(
+                                kind.at(Optional.of(each.request()), 1)
+                                    .with(Call.When.AFTER_REQUEST))));
     SeenCall call =
         new SeenCall(
-            next(Optional.empty(), caller, handle.service(), name),
-            exchange.map(each -> next(Optional.of(each.request()), caller, handle.service(), name)),
+            isAtReply ? inRequest.orElseThrow() : next(kind),
+            inRequest,
             exchange,
+            job,
             positions.merge(exchange.map(Exchange::request), 1, Integer::sum),
             beginning.length);
     calls.add(call);
@@ -156,15 +228,28 @@ public final class RecordedRun implements CallTaps.Listener {
     if (handle.isFirst()) {
       connections.merge(call.inRun().pair(), 1, Integer::sum);
     }
-    if (hasAimed || fault.filter(each -> each.target().test(call)).isEmpty()) {
+    if (dying.equals(Optional.of(caller))) {
+      return new Decision(Action.of(CallFault.DROP_CALL), call);
+    }
+    if (hasAimed || fault.filter(each -> each.fits(call)).isEmpty()) {
       return new Decision(Action.PASS, call);
     }
     hasAimed = true;
-    return new Decision(aimAt(call, handle, fault.orElseThrow().way()), call);
+    Action action = aimAt(call, handle, fault.orElseThrow().way());
+    fault.orElseThrow().whenAimed().accept(this);
+    return new Decision(action, call);
   }
 
   private Action aimAt(SeenCall call, CallTaps.Handle handle, CallFault way) {
+    if (way.isErrorAnswer()) {
+      call.answerWithError();
+    }
     switch (way.moment()) {
+      case AFTER_CALL -> {
+        heldReply = Optional.of(handle);
+        dying = Optional.of(call.inRun().caller());
+        noteHit(call);
+      }
       case AT_CALL -> noteHit(call);
       case AT_REPLY -> call.whenAnswered(() -> noteHit(call));
       case FROM_REPLY_ON -> {
@@ -172,7 +257,7 @@ public final class RecordedRun implements CallTaps.Listener {
         call.whenAnswered(() -> noteHold(call));
       }
     }
-    return Action.of(way);
+    return Action.of(way == CallFault.KILL_CALLER ? CallFault.HOLD_REPLY : way);
   }
 
   private synchronized void noteHit(SeenCall call) {
@@ -213,18 +298,19 @@ public final class RecordedRun implements CallTaps.Listener {
   private boolean isHeld(Exchange request) {
     return waiting.contains(request)
         || (heldReply.isPresent()
+            && dying.isEmpty()
             && request.isResent()
             && hit.flatMap(each -> each.call().exchange()).equals(Optional.of(request)));
   }
 
-  private Call next(Optional<Call.Request> request, String caller, String dependency, String name) {
-    int number = callCounts.merge(new Call(request, caller, dependency, name, 1), 1, Integer::sum);
-    return new Call(request, caller, dependency, name, number);
+  private Call next(Call first) {
+    return first.at(first.request(), callCounts.merge(first, 1, Integer::sum)).with(first.when());
   }
 
   /** Releases a held reply, and breaks no further call. */
   public synchronized void releaseReply() {
     hasAimed = true;
+    dying = Optional.empty();
     heldReply.ifPresent(CallTaps.Handle::end);
     heldReply = Optional.empty();
   }
@@ -250,6 +336,11 @@ public final class RecordedRun implements CallTaps.Listener {
         || calls.stream()
             .skip(calls.indexOf(call) + 1L)
             .anyMatch(each -> each.inRun().pair().equals(call.inRun().pair()));
+  }
+
+  /** Returns how many calls like this one its request or its job has made. */
+  public synchronized int count(Call call) {
+    return callCounts.getOrDefault(call.at(call.request(), 1).with(call.when()), 0);
   }
 
   /** Returns whether a caller has opened fewer connections than it had requests to serve. */

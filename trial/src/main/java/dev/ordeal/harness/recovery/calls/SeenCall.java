@@ -9,18 +9,31 @@ public final class SeenCall implements CallTaps.Observer {
   private final Call inRun;
   private final Optional<Call> inRequest;
   private final Optional<Exchange> exchange;
+  private final Optional<Exchange> job;
 
   /** Its place among all calls of its request, from 1. */
   private final int position;
 
   private final int size;
+  private volatile boolean hasErrorAnswer;
   private volatile Runnable whenAnswered = () -> {};
   private volatile boolean isAnswered;
   private volatile boolean isGivenUp;
   private volatile boolean isFollowed;
 
+  /**
+   * Creates one.
+   *
+   * @param job the request whose job its caller does, if that is a worker
+   */
   SeenCall(
-      Call inRun, Optional<Call> inRequest, Optional<Exchange> exchange, int position, int size) {
+      Call inRun,
+      Optional<Call> inRequest,
+      Optional<Exchange> exchange,
+      Optional<Exchange> job,
+      int position,
+      int size) {
+    this.job = job;
     this.position = position;
     this.inRun = inRun;
     this.inRequest = inRequest;
@@ -46,13 +59,20 @@ public final class SeenCall implements CallTaps.Observer {
     return exchange;
   }
 
+  /** Returns the request without which it would not be made. */
+  public Optional<Exchange> cause() {
+    return exchange.or(() -> job);
+  }
+
   public boolean is(Call call) {
-    return inRun.equals(call) || inRequest.equals(Optional.of(call));
+    return inRun.equals(call.when() == Call.When.AFTER_START ? call.with(Call.When.IN_RUN) : call)
+        || inRequest.equals(Optional.of(call));
   }
 
   /** Returns whether it is where another call was, and differs only in that one has no name. */
   public boolean standsFor(Call call, int place) {
     return position == place
+        && job.isEmpty()
         && inRun.pair().equals(call.pair())
         && inRequest.flatMap(Call::request).equals(call.request())
         && (inRun.name().isEmpty() || call.name().isEmpty());
@@ -63,12 +83,12 @@ public final class SeenCall implements CallTaps.Observer {
    * new connection moves encrypted calls to other positions, but leaves them their sizes.
    */
   public boolean isRepeatedBy(SeenCall other) {
-    return inRun.name().isEmpty()
+    return (inRun.name().isEmpty() && job.isEmpty())
         ? other.inRun.pair().equals(inRun.pair()) && other.size == size
         : inRequest.filter(other::is).isPresent();
   }
 
-  boolean isAnswered() {
+  public boolean isAnswered() {
     return isAnswered;
   }
 
@@ -85,6 +105,16 @@ public final class SeenCall implements CallTaps.Observer {
   @Override
   public void sent(byte[] bytes) {
     isFollowed = true;
+  }
+
+  void answerWithError() {
+    hasErrorAnswer = true;
+  }
+
+  /** Returns whether it has got an error answer, and its caller has not closed the connection. */
+  @Override
+  public boolean awaitsClose() {
+    return hasErrorAnswer && !isGivenUp;
   }
 
   void whenAnswered(Runnable action) {

@@ -121,6 +121,16 @@ public final class UsualAnswers {
     return run.requests().stream().filter(each -> each.request().equals(request)).findFirst();
   }
 
+  /** Returns whether a request has got a status that it gets in runs that pass. */
+  public boolean hasUsualStatus(Exchange exchange) {
+    return knows(exchange.request())
+        && exchange
+            .answer()
+            .map(Answer::status)
+            .filter(samples.get(exchange.request()).statuses::contains)
+            .isPresent();
+  }
+
   public boolean isUsual(Exchange exchange) {
     return exchange.answer().filter(answer -> isUsual(exchange.request(), answer)).isPresent();
   }

@@ -40,9 +40,15 @@ public record CopyScenarios(WorkloadPlan workload, Path store, String origin) {
     return of(launch.setup(), launch.firstStart().map(Job::steps).orElse(launch.faults()));
   }
 
-  /** Returns the scenario that repeats a trial. */
-  public Scenario of(Setup setup, Job.Trial trial) {
+  /**
+   * Returns the scenario that repeats a trial.
+   *
+   * @param hasRequests whether requests are repeated. If not, a run of the tests takes their place
+   */
+  public Scenario of(Setup setup, Job.Trial trial, boolean hasRequests) {
     Scenario usual = of(setup, trial.steps());
-    return trial.wantsTraffic() ? usual : RealTrial.withTraffic(usual, TrafficMode.OFF);
+    return trial.sparesTests() && !hasRequests
+        ? RealTrial.withTraffic(usual, TrafficMode.OFF)
+        : usual;
   }
 }

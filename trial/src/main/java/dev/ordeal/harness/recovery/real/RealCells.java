@@ -13,7 +13,6 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
-import dev.ordeal.report.search.RecoveryTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,9 +56,11 @@ public record RealCells(
   /** The columns of a search without {@code --nemesis}. Those that find the most come first. */
   private static final List<ServiceFault> DEFAULT =
       List.of(
+          ServiceFault.ACTION,
           ServiceFault.FAILOVER,
           ServiceFault.FIRST_START,
           ServiceFault.OUTAGE,
+          ServiceFault.OUTSIDE_OUTAGE,
           ServiceFault.PAUSE,
           ServiceFault.KILL,
           ServiceFault.RESTART,
@@ -85,13 +86,24 @@ public record RealCells(
                 target,
                 ServiceFault.needing(space.faults()).stream()
                     .filter(column -> isAsked(column, space.nemesis()))
-                    .toList())
-            .without(cell -> ComposeTarget.of(target).flatMap(compose -> obstacle(cell, compose)));
+                    .toList(),
+                space.nemesis().equals(ExplorationSpace.MAIN) ? List.of() : space.faults())
+            .without(cell -> ComposeTarget.of(target).flatMap(compose -> obstacle(cell, compose)))
+            .without(
+                cell ->
+                    Optional.of("its updateStrategy is OnDelete")
+                        .filter(
+                            any ->
+                                cell.fault() == ServiceFault.ROLLING_UPDATE
+                                    && !target.hasRollingUpdate(cell.service().name())));
     List<Cell> cells = new ArrayList<>(all.cells());
     if (cells.isEmpty() && !space.watchesCalls()) {
       throw new IllegalArgumentException(String.join("; ", all.leftOut()));
     }
     all.leftOut().forEach(notes);
+    if (space.nemesis().equals(ExplorationSpace.DEFAULT) && !target.hasPods()) {
+      notes.accept("only the simulator has a loss of power, a full disk, and a day that passes");
+    }
     ServiceFault upgrade = target.hasPods() ? ServiceFault.ROLLING_UPDATE : ServiceFault.REPLACE;
     if (!target.nextImages().isEmpty()
         && cells.stream()
@@ -129,16 +141,24 @@ public record RealCells(
         all.leftOut());
   }
 
+  /** The hosts outside are left alone if {@code --services} has chosen the rows. */
+  @Override
+  public List<Cell> outside(RealStack target, List<String> addresses) {
+    boolean isAsked =
+        space.faults().contains(ServiceFault.OUTSIDE_OUTAGE.fault())
+            && faulted(target).size() == ServicesTarget.servicesOf(target).size();
+    return addresses.stream()
+        .filter(each -> isAsked && Math.floorMod(each.hashCode(), shards) == shard - 1)
+        .map(Cell::ofOutside)
+        .toList();
+  }
+
   private static boolean isAsked(ServiceFault column, String nemesis) {
     return switch (nemesis) {
-      case ExplorationSpace.MAIN -> isMain(column);
+      case ExplorationSpace.MAIN -> column.isMain();
       case ExplorationSpace.DEFAULT -> DEFAULT.contains(column);
       default -> true;
     };
-  }
-
-  private static boolean isMain(ServiceFault column) {
-    return RecoveryTable.MAIN_FAULTS.contains(column.words());
   }
 
   private static Optional<String> obstacle(Cell cell, ComposeTarget target) {
@@ -165,7 +185,8 @@ public record RealCells(
     Predicate<Cell> isUnneeded = cell -> stack.dependents(cell.service().name()) == 0;
     Predicate<Cell> canWait =
         cell ->
-            !isMain(cell.fault())
+            !cell.fault().isMain()
+                && cell.action().isEmpty()
                 && (timeLimit.isPresent()
                     || (isUnneeded.test(cell)
                         && cell.fault().group() == ServiceFault.Group.OTHER_ADDRESS));
@@ -185,7 +206,11 @@ public record RealCells(
    */
   @Override
   public Optional<UnaryOperator<List<BreakCall>>> calls(RealStack target) {
-    return Optional.of(share(target, RealCells::hash)).filter(any -> space.breaksCalls());
+    List<String> faulted = faulted(target);
+    UnaryOperator<List<BreakCall>> own = share(target, RealCells::hash);
+    return Optional.<UnaryOperator<List<BreakCall>>>of(
+            all -> own.apply(all.stream().filter(step -> faulted.contains(step.victim())).toList()))
+        .filter(any -> space.breaksCalls());
   }
 
   /** One shard has all overlaps of a request, so that it lists each bug once. */

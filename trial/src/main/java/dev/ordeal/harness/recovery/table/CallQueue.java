@@ -37,6 +37,14 @@ final class CallQueue {
   /** A held reply takes a minute, and each pair of services should get one. */
   private static final Duration FOR_HOLDS = FOR_DROPS.plusMinutes(2);
 
+  /**
+   * A restart of a caller undoes what it has leaked, so the faults that need one come in a row.
+   * They begin when the quick faults are done, or take this stretch of the time.
+   */
+  private static final Duration RESTARTS_FROM = Duration.ofMinutes(2);
+
+  private static final Duration RESTARTS_UNTIL = RESTARTS_FROM.plusSeconds(90);
+
   /** Each unclear call costs copies, and tests that stumble once will do so again. */
   private static final int MOST_UNCLEAR = 3;
 
@@ -44,12 +52,18 @@ final class CallQueue {
   private static final int CRASHES_IN_A_ROW = 3;
 
   private final Optional<UnaryOperator<List<BreakCall>>> share;
+  private final long most;
   private final Duration limit;
   private final Consumer<Command> output;
   private final List<Question> questions = new ArrayList<>();
   private final Map<String, Integer> crashes = new HashMap<>();
+
+  /** The services whose calls after a start are still unknown. */
+  private final List<String> unlearned = new ArrayList<>();
+
   private Optional<List<CallMap.Entry>> entries = Optional.empty();
   private Optional<String> obstacle = Optional.empty();
+  private int learnedStarts;
   private boolean takesDrops = true;
   private boolean takesHolds = true;
   private Duration spent = Duration.ZERO;
@@ -60,7 +74,11 @@ final class CallQueue {
    * @param share picks the faults that it tries; empty if it breaks no calls
    */
   CallQueue(
-      Optional<UnaryOperator<List<BreakCall>>> share, Duration limit, Consumer<Command> output) {
+      Optional<UnaryOperator<List<BreakCall>>> share,
+      long most,
+      Duration limit,
+      Consumer<Command> output) {
+    this.most = most;
     this.share = share;
     this.limit = limit;
     this.output = output;
@@ -68,6 +86,10 @@ final class CallQueue {
 
   private static BreakCall stepOf(Question call) {
     return (BreakCall) call.fault().steps().get(0);
+  }
+
+  static boolean isQuick(Question call) {
+    return !stepOf(call).way().isLasting() && !stepOf(call).restartsCaller();
   }
 
   private void add(BreakCall step) {
@@ -85,7 +107,8 @@ final class CallQueue {
     entries = Optional.of(map.entries());
     obstacle = map.obstacle();
     map.remarks().forEach(this::note);
-    obstacle.ifPresent(why -> note("no call is broken, since " + why));
+    unlearned.addAll(map.callers());
+    noteObstacle();
     share.orElseThrow().apply(CallOrder.of(map)).forEach(this::add);
     if (!questions.isEmpty()) {
       output.accept(
@@ -95,6 +118,46 @@ final class CallQueue {
                       Phrases.count(map.entries().size(), "call"),
                       Phrases.count(questions.size(), "way"))));
     }
+  }
+
+  private void noteObstacle() {
+    obstacle
+        .filter(any -> unlearned.isEmpty())
+        .ifPresent(why -> note("no call is broken, since " + why));
+  }
+
+  void begin(Job.LearnStart job) {
+    unlearned.remove(job.service());
+    learnedStarts++;
+  }
+
+  /** Hears the calls that a service makes only once. */
+  void learnedStart(List<CallMap.Entry> once) {
+    List<BreakCall> steps =
+        share.orElseThrow().apply(CallOrder.ofStart(once)).stream()
+            .limit(Math.max(0, most - questions.size()))
+            .toList();
+    steps.forEach(this::add);
+    entries =
+        entries.map(
+            all ->
+                Stream.concat(
+                        all.stream(),
+                        once.stream()
+                            .filter(
+                                each ->
+                                    steps.stream()
+                                        .anyMatch(step -> step.call().equals(each.call()))))
+                    .toList());
+    obstacle = obstacle.filter(any -> steps.isEmpty());
+    noteObstacle();
+  }
+
+  void failedToLearn(Job.LearnStart job, RecoveryResult why) {
+    note(
+        "the calls that %s makes only once are not broken. %s"
+            .formatted(job.service(), why.words()));
+    noteObstacle();
   }
 
   /** Says why no call could be broken, although that was planned. */
@@ -114,10 +177,21 @@ final class CallQueue {
     takesHolds &= spent.compareTo(FOR_HOLDS) <= 0;
   }
 
-  /** Estimates how long the first looks will go on. Each takes two runs of the tests. */
+  /**
+   * Estimates how long the first looks will go on. Each takes two runs of the tests, and some a
+   * start.
+   */
   Duration timeLeft(Baseline first) {
     Duration needed =
-        Duration.ofNanos(2 * first.runNanos()).plusSeconds(1).multipliedBy(waiting().count());
+        Duration.ofNanos(2 * first.runNanos())
+            .plusSeconds(1)
+            .multipliedBy(waiting().count())
+            .plus(
+                first
+                    .startLength()
+                    .multipliedBy(
+                        unlearned.size()
+                            + waiting().filter(each -> stepOf(each).restartsCaller()).count()));
     return Collections.min(List.of(needed, FOR_DROPS.minus(spent)));
   }
 
@@ -150,11 +224,45 @@ final class CallQueue {
     if (entries.isEmpty()) {
       return Optional.<Job>of(new Job.LearnCalls()).filter(any -> share.isPresent() && takesDrops);
     }
-    return waiting()
-        .min(
-            Comparator.comparing(
-                each -> crashes.getOrDefault(each.fault().target(), 0) >= CRASHES_IN_A_ROW))
-        .map(each -> each.trial(Kind.SHARED));
+    Optional<Question> next =
+        waiting()
+            .min(
+                Comparator.comparing(
+                        (Question each) ->
+                            crashes.getOrDefault(each.fault().target(), 0) >= CRASHES_IN_A_ROW)
+                    .thenComparing(each -> stepOf(each).way().isLasting())
+                    .thenComparing(each -> isQuick(each) == prefersRestarts())
+                    .thenComparing(each -> isOfStart(each) != areStartsBehind()));
+    boolean learnsFirst =
+        takesDrops
+            && questions.size() < most
+            && !unlearned.isEmpty()
+            && (prefersRestarts() || next.filter(CallQueue::isQuick).isEmpty())
+            && next.filter(
+                    each ->
+                        isOfStart(each) || (stepOf(each).restartsCaller() && !areStartsBehind()))
+                .isEmpty();
+    return learnsFirst
+        ? Optional.of(new Job.LearnStart(unlearned.get(0)))
+        : next.map(each -> each.trial(Kind.SHARED));
+  }
+
+  private static boolean isOfStart(Question call) {
+    return stepOf(call).call().when() == Call.When.AFTER_START;
+  }
+
+  /** The calls of starts take turns with the kills of callers. */
+  private boolean areStartsBehind() {
+    List<Question> begun =
+        questions.stream()
+            .filter(each -> each.hasBegun() && stepOf(each).restartsCaller())
+            .toList();
+    return 2 * (begun.stream().filter(CallQueue::isOfStart).count() + learnedStarts)
+        <= begun.size() + learnedStarts;
+  }
+
+  private boolean prefersRestarts() {
+    return spent.compareTo(RESTARTS_FROM) >= 0 && spent.compareTo(RESTARTS_UNTIL) < 0;
   }
 
   /** Returns a job that mostly waits, and so can run beside that copy. */
@@ -218,7 +326,9 @@ final class CallQueue {
                         entry.position(),
                         entry.call().caller(),
                         entry.call().dependency(),
-                        entry.call().name(),
+                        entry.call().when() == Call.When.AFTER_START
+                            ? entry.call().words()
+                            : entry.call().name(),
                         List.of())
                     .with(byCall.getOrDefault(entry.call(), List.of())))
         .toList();
@@ -250,7 +360,10 @@ final class CallQueue {
       return new CallRow.Attempt(way, CallRow.State.NOT_MET, "");
     } else if (finding.isPresent()) {
       return new CallRow.Attempt(way, CallRow.State.WARNING, finding.get());
-    } else if (suspicion.isPresent() && call.report(Kind.ALONE).isPresent()) {
+    } else if (suspicion.isPresent()
+        && call.report(Kind.ALONE).isPresent()
+        // A first look is too brief for a caller that backs off.
+        && call.report(Kind.SHARED).filter(look -> look.outcome() == Outcome.BROKEN).isEmpty()) {
       return new CallRow.Attempt(way, CallRow.State.NOT_CONFIRMED, suspicion.get());
     }
     return new CallRow.Attempt(

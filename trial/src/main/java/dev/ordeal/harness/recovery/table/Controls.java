@@ -105,7 +105,7 @@ final class Controls {
 
   /** Returns whether a result says anything against the stack, and so waits for its control. */
   static boolean isNeededBy(Report trial) {
-    return !trial.isPass() || trial.isUnsteady();
+    return (!trial.isPass() && !trial.isInVain()) || trial.isUnsteady();
   }
 
   /** Returns what must pass without faults, to match all runs of the tests in a trial. */

@@ -169,8 +169,8 @@ public final class CopyWork implements Coordinator {
   }
 
   @Override
-  public boolean wantsTraffic() {
-    return !(job.orElse(null) instanceof Job.Trial trial) || trial.wantsTraffic();
+  public boolean sparesTests() {
+    return job.orElse(null) instanceof Job.Trial trial && trial.sparesTests();
   }
 
   @Override

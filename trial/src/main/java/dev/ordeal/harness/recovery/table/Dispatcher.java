@@ -4,7 +4,6 @@ import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkStep.BreakCall;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -161,6 +160,7 @@ final class Dispatcher {
     return planner.open().findAny().isEmpty()
         && hasAllCells()
         && calls.nextLook().isEmpty()
+        && !runs(Job.LearnStart.class::isInstance)
         && !overlaps.hasWork()
         && !needsStopAll();
   }
@@ -410,6 +410,8 @@ final class Dispatcher {
       hasBegunFault = true;
       planner.begin(
           trial, trial.isOfCalls() ? earlierCalls(copy, trial.question()) : copy.served());
+    } else if (job instanceof Job.LearnStart start) {
+      calls.begin(start);
     } else if (job instanceof Job.Control) {
       output.accept(
           new Command.Say(
@@ -418,15 +420,14 @@ final class Dispatcher {
     copy.begin(Optional.of(job));
   }
 
-  /** Returns the latest calls of the same services that a copy has broken, except held replies. */
+  /**
+   * Returns the latest calls of the same services that a copy has broken, except held replies and
+   * restarts.
+   */
   private static List<Question> earlierCalls(Copy copy, Question call) {
     List<Question> all =
         copy.served().stream()
-            .filter(
-                each ->
-                    call.isLike(each)
-                        && !each.isOverlap()
-                        && !((BreakCall) each.fault().steps().get(0)).way().isLasting())
+            .filter(each -> call.isLike(each) && !each.isOverlap() && CallQueue.isQuick(each))
             .toList();
     return all.subList(Math.max(0, all.size() - MOST_EARLIER_CALLS), all.size());
   }
@@ -437,6 +438,8 @@ final class Dispatcher {
     // A first look may leave its copy fit for more, although it has seen a failure.
     if (report.run().isPresent()
         || report.job() instanceof Job.StopAll
+        // Nothing undoes an action.
+        || (report.job() instanceof Job.Trial done && done.question().isAction())
         || (!report.isPass() && report.job().patience() != Patience.FIRST_LOOK)) {
       copy.end();
     }
@@ -448,6 +451,8 @@ final class Dispatcher {
     if (report.job() instanceof Job.LearnCalls && !report.isPass()) {
       calls.failedToLearn(report.result());
       overlaps.failedToLearn(report.result());
+    } else if (report.job() instanceof Job.LearnStart start && !report.isPass()) {
+      calls.failedToLearn(start, report.result());
     } else if (report.job() instanceof Job.Trial trial && trial.isOfCalls() && !trial.isOverlap()) {
       calls.learn(trial, report);
     }

@@ -55,6 +55,7 @@ final class Findings {
         question.likelyDiagnosis().filter(any -> failures >= 2 || question.isOverlap());
     if (likely.isPresent() && shown.add(likely.get().group())) {
       named.add(question);
+      question.markShown();
       output.accept(new Command.Show(likely.get(), /* isConfirmed= */ false));
     }
   }

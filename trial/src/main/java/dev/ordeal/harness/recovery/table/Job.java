@@ -38,9 +38,9 @@ public sealed interface Job {
       return steps.get(0) instanceof WalkStep.InterruptStart;
     }
 
-    /** Returns whether its fault meets requests. A call can only be broken in one. */
-    public boolean wantsTraffic() {
-      return kind != Kind.UNDISTURBED || isOfCalls();
+    /** Returns whether it is the repeat of a cell whose fault must meet no run of the tests. */
+    public boolean sparesTests() {
+      return kind == Kind.UNDISTURBED && !isOfCalls();
     }
   }
 
@@ -49,6 +49,19 @@ public sealed interface Job {
     @Override
     public List<WalkStep> steps() {
       return List.of(new WalkStep.LearnCalls());
+    }
+  }
+
+  /** Finds the calls that a service makes only once. */
+  record LearnStart(String service) implements Job {
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(new WalkStep.LearnStart(service));
+    }
+
+    @Override
+    public Patience patience() {
+      return Patience.FIRST_LOOK;
     }
   }
 
@@ -92,7 +105,10 @@ public sealed interface Job {
     AGAIN,
     /** After the faults that the shared copy had before. */
     AFTER_EARLIER,
-    /** With no run of the tests near the fault. */
+    /**
+     * With no run of the tests near the fault. Repeated requests go on, since the tests have passed
+     * beside them in any order.
+     */
     UNDISTURBED
   }
 }

@@ -12,6 +12,7 @@ import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.walk.Call;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.BreakCall;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.report.search.Diagnosis;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class Question {
   /**
    * The fault of a question.
    *
-   * @param target the service that gets it, or the two services of its call
+   * @param target the service that gets it, its action, or the two services of its call
    * @param undisturbed the same fault, with no run of the tests during or just after it
    * @param cell its place in the table; empty for a call
    */
@@ -46,7 +47,7 @@ public final class Question {
     static Fault of(Cell cell, RecoveryTrials trials, Duration limit) {
       return new Fault(
           cell.name(),
-          cell.service().name(),
+          cell.action().map(ActionFault::word).orElse(cell.service().name()),
           cell.fault().group(),
           trials.steps(cell),
           trials.undisturbedSteps(cell, limit),
@@ -94,6 +95,9 @@ public final class Question {
   /** The fault has failed in this trial, but not in its repeat. */
   record Doubt(Report once) implements Next {}
 
+  /** A fault may have to meet a request at one moment, so its repeat gets several tries. */
+  private static final int MOST_REPEATS = 4;
+
   private final Fault fault;
   private final Set<Kind> begun = EnumSet.noneOf(Kind.class);
   private final Set<Kind> suspected = EnumSet.noneOf(Kind.class);
@@ -104,6 +108,8 @@ public final class Question {
 
   private Optional<String> evidence = Optional.empty();
   private Optional<Diagnosis> likelyDiagnosis = Optional.empty();
+  private boolean isShown;
+  private int missedRepeats;
   private Optional<Answer> answer = Optional.empty();
 
   Question(Fault fault) {
@@ -121,6 +127,10 @@ public final class Question {
 
   boolean isOverlap() {
     return fault.group() == ServiceFault.Group.OVERLAP;
+  }
+
+  boolean isAction() {
+    return fault.group() == ServiceFault.Group.ACTION;
   }
 
   boolean isFirstStart() {
@@ -171,7 +181,23 @@ public final class Question {
   }
 
   void add(Kind kind, Report report) {
-    reports.put(kind, report);
+    if (kind == Kind.RESTARTS && report.isPass() && missedRepeats < MOST_REPEATS - 1) {
+      missedRepeats++;
+      begun.remove(kind);
+      suspected.remove(kind);
+    } else {
+      reports.put(kind, report);
+    }
+  }
+
+  /** Counts its trials that have ended, also the repeats that have passed and were tried again. */
+  public int trials() {
+    return reports.size() + missedRepeats;
+  }
+
+  /** Counts those of them that have failed. */
+  public int failedTrials() {
+    return (int) reports.values().stream().filter(report -> !report.isPass()).count();
   }
 
   Optional<Report> report(Kind kind) {
@@ -206,6 +232,8 @@ public final class Question {
     reports.clear();
     evidence = Optional.empty();
     likelyDiagnosis = Optional.empty();
+    isShown = false;
+    missedRepeats = 0;
     answer = Optional.empty();
   }
 
@@ -231,8 +259,17 @@ public final class Question {
         suspected.stream().filter(kind -> report(kind).filter(Report::isPass).isEmpty()).count();
   }
 
+  /**
+   * Keeps to a diagnosis that the user has been shown, since another would look like a second bug.
+   */
   void explain(Diagnosis likely) {
-    likelyDiagnosis = Optional.of(likely);
+    if (!isShown || likelyDiagnosis.orElseThrow().group().equals(likely.group())) {
+      likelyDiagnosis = Optional.of(likely);
+    }
+  }
+
+  void markShown() {
+    isShown = true;
   }
 
   Optional<Diagnosis> likelyDiagnosis() {
@@ -308,6 +345,10 @@ public final class Question {
    * @param needsRepeat whether one failure on a fresh copy is too little
    */
   Next next(Duration limit, boolean needsRepeat) {
+    Optional<Report> inVain = reports.values().stream().filter(Report::isInVain).findFirst();
+    if (inVain.isPresent() && suspected.isEmpty()) {
+      return new Believe(inVain.get());
+    }
     Optional<Report> shared = report(Kind.SHARED);
     if (hasBegun(Kind.SHARED) && shared.filter(report -> !report.isPass()).isEmpty()) {
       return shared.map(this::passed).orElse(new Try(Kind.SHARED));
@@ -366,7 +407,8 @@ public final class Question {
   private Next repeated(Report proof) {
     Kind second = proof.outcome() == Outcome.BROKEN ? Kind.RESTARTS : Kind.AGAIN;
     return report(second)
-        .<Next>map(again -> again.isPass() ? new Doubt(proof) : new Believe(proof))
+        .<Next>map(
+            again -> again.isPass() || again.isInVain() ? new Doubt(proof) : new Believe(proof))
         .orElse(new Try(second));
   }
 

@@ -1,7 +1,9 @@
 package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
 import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;
@@ -30,7 +32,7 @@ public final class RecoveryTally {
 
   private static RecoveryCell cell(
       RecoveryTrials.Cell place, State state, long millis, String words) {
-    return new RecoveryCell(place.service().name(), place.fault().words(), state, millis, words);
+    return new RecoveryCell(place.service().name(), place.column(), state, millis, words);
   }
 
   /**
@@ -58,6 +60,17 @@ public final class RecoveryTally {
           case RECOVERED_AFTER_CRASH -> State.CRASH;
           case RECOVERED -> tookEffect ? State.RECOVERED : State.NO_EFFECT;
         };
+    if (result.otherCause() == OtherCause.NO_EFFECT) {
+      return put(cell(place, State.COMMAND_IN_VAIN, 0, result.words()));
+    }
+    if (state == State.NO_EFFECT && place.fault() == ServiceFault.OUTSIDE_OUTAGE) {
+      return put(
+          cell(
+              place,
+              State.UNTESTED,
+              result.millis(),
+              "The stack did not call this host during its outage."));
+    }
     if (!trials.round(number).hasOneFault()) {
       // Such a trial has no cell of its own, and its failure is listed apart. But a doubt must not
       // get lost.
@@ -81,7 +94,7 @@ public final class RecoveryTally {
     return put(
         new RecoveryCell(
             place.service().name(),
-            place.fault().words(),
+            place.column(),
             state,
             result.millis(),
             result.words(),
@@ -118,7 +131,7 @@ public final class RecoveryTally {
         ? put(
             new RecoveryCell(
                 place.service().name(),
-                place.fault().words(),
+                place.column(),
                 State.INVALID,
                 0,
                 words,

@@ -36,6 +36,11 @@ public record Report(
     return outcome().isPass();
   }
 
+  /** Returns whether the user's command has had no effect, so that nothing was tried. */
+  boolean isInVain() {
+    return result().otherCause() == OtherCause.NO_EFFECT;
+  }
+
   /** Returns whether errors have come and gone, as they do with flaky tests. */
   boolean isUnsteady() {
     return result().otherCause() == OtherCause.FLAKY_TESTS;

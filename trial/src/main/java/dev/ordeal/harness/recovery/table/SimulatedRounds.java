@@ -4,8 +4,10 @@ import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Round;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.table.Job.Kind;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,14 @@ public final class SimulatedRounds {
   public SimulatedRounds(RecoveryTrials trials, Duration limit) {
     this.trials = trials;
     planner = new TablePlanner(limit, command -> {});
-    planner.plan(trials, trials.cells());
+    // A slow search ends soon after the main faults, so the day comes before the other columns.
+    planner.plan(
+        trials,
+        trials.cells().stream()
+            .sorted(
+                Comparator.comparing((RecoveryTrials.Cell cell) -> !cell.fault().isMain())
+                    .thenComparing(cell -> cell.fault() != ServiceFault.DAY))
+            .toList());
   }
 
   /**

@@ -28,7 +28,7 @@ public final class TableMachine {
   /** What holds from one beginning of the table to the next. */
   private final class Beginning {
     final Dispatcher dispatcher;
-    final Turns turns = new Turns();
+    final TestRunQueue turns = new TestRunQueue();
 
     /** The note that follows once the first copy has shown that the tests are not flaky. */
     Optional<String> proof;
@@ -91,7 +91,7 @@ public final class TableMachine {
     this.now = now;
     startNanos = now;
     planner = new TablePlanner(plan.recoveryLimit(), this::give);
-    calls = new CallQueue(plan.calls(setup.stack()), plan.recoveryLimit(), this::give);
+    calls = new CallQueue(plan.calls(setup.stack()), plan.most(), plan.recoveryLimit(), this::give);
     overlaps = new OverlapQueue(plan.overlaps(setup.stack()), this::give);
     remedies = new Remedies(copies, this::give);
     results = new TableResults(plan, planner, calls, overlaps, copies, commands::add);
@@ -195,6 +195,8 @@ public final class TableMachine {
         && copy.job().filter(Job.LearnCalls.class::isInstance).isPresent()) {
       calls.learned(learned.calls());
       overlaps.learned(learned.requests());
+    } else if (news instanceof CopyEvent.LearnedStart start) {
+      calls.learnedStart(start.calls());
     } else if (news instanceof CopyEvent.Overlapped ended) {
       copy.trial()
           .filter(trial -> trial.kind() == Job.Kind.SHARED)
@@ -474,7 +476,7 @@ public final class TableMachine {
         dispatcher().copies().stream()
             .flatMap(each -> each.trial().stream())
             .flatMap(trial -> trial.question().fault().cell().stream())
-            .map(cell -> new TableProgress.Running(cell.service().name(), cell.fault().words()))
+            .map(cell -> new TableProgress.Running(cell.service().name(), cell.column()))
             .collect(Collectors.toSet()),
         planner.pendingFindings());
   }

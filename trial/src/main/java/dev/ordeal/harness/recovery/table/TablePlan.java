@@ -15,6 +15,9 @@ public interface TablePlan {
   /** Returns the table of a stack, which changes if a service turns out to be a job. */
   RecoveryTrials table(RealStack stack);
 
+  /** Returns the cells of these hosts outside of a stack. */
+  List<Cell> outside(RealStack stack, List<String> addresses);
+
   /** Returns the cells to try, the most telling first. */
   List<Cell> order(RecoveryTrials table, RealStack stack);
 
@@ -23,6 +26,9 @@ public interface TablePlan {
 
   /** Returns what picks the ways in which requests overlap; empty if none is tried. */
   Optional<UnaryOperator<List<WalkStep.Overlap>>> overlaps(RealStack stack);
+
+  /** Returns how many cells, and how many ways to break a call, it may try. */
+  long most();
 
   Duration recoveryLimit();
 

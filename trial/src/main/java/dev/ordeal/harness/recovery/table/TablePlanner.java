@@ -283,7 +283,7 @@ final class TablePlanner {
     controls.learn(report);
     if (report.job() instanceof Job.Trial trial) {
       Question question = trial.question();
-      if (!report.isPass() && !report.outcome().isUnfit()) {
+      if (!report.isPass() && !report.outcome().isUnfit() && !report.isInVain()) {
         suspect(trial, List.of(report.result().words()));
       }
       report

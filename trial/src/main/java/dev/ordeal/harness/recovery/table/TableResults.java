@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 
 /** What a {@link TableMachine} has found so far: its table, its calls, and its notes. */
 public final class TableResults {
+  private static final int MOST_HOSTS = 5;
+
   private final TablePlan plan;
   private final TablePlanner planner;
   private final CallQueue calls;
@@ -65,7 +67,17 @@ public final class TableResults {
   void plan(RealStack stack) {
     traffic.clear();
     notes.removeAll(trafficNotes);
-    RecoveryTrials table = plan.table(stack);
+    planWithOutside(plan.table(stack), stack);
+  }
+
+  private void planWithOutside(RecoveryTrials inside, RealStack stack) {
+    List<Cell> outside = plan.outside(stack, copies.egress().used());
+    RecoveryTrials table = inside.with(outside.stream().limit(MOST_HOSTS).toList());
+    if (outside.size() > MOST_HOSTS) {
+      note(
+          "the table has rows for only %s of the %s hosts outside"
+              .formatted(MOST_HOSTS, outside.size()));
+    }
     plan(table, plan.order(table, stack));
   }
 
@@ -118,12 +130,17 @@ public final class TableResults {
     traffic.add(begun);
   }
 
+  public boolean hasRequests() {
+    return traffic.stream().anyMatch(TrafficNote::hasRequests);
+  }
+
   Optional<TrafficMode> milderTraffic() {
     return traffic.stream().flatMap(each -> each.fallback().stream()).findFirst();
   }
 
   /** Says what can leave the stack, once its tests have passed on the first copy. */
   void started(Baseline baseline, Setup setup) {
+    planWithOutside(trials, setup.stack());
     copies.egress().unaskedCall().ifPresent(this::leaveOutFirstStarts);
     long cells = planner.all().filter(each -> !each.hasBegun()).count();
     // The first copy is watched without a fault, and the last shows that the tests can fail.
@@ -232,7 +249,7 @@ public final class TableResults {
               cell ->
                   new RecoveryCell(
                       cell.service().name(),
-                      cell.fault().words(),
+                      cell.column(),
                       RecoveryCell.State.SUSPECTED,
                       0,
                       "Not confirmed so far: " + each.evidence().orElseThrow()))

@@ -172,7 +172,8 @@ final class RequestStream {
    * Tells how each request ends that a service is working on now, with an error if it is dropped.
    * One that takes much longer than usual was stuck for another reason, and is left out.
    */
-  synchronized void followUnderWay(String service, Executor in, Consumer<Traffic.AtStop> ended) {
+  synchronized void followUnderWay(
+      String service, Executor in, Consumer<CopyTraffic.AtStop> ended) {
     underWay.forEach(
         (sent, request) -> {
           long longest = 2 * load.usualNanos().get(request) + SECOND / 2;
@@ -189,8 +190,8 @@ final class RequestStream {
         });
   }
 
-  private static Traffic.AtStop atStop(RepeatedRequest request, Reply reply) {
-    return new Traffic.AtStop(
+  private static CopyTraffic.AtStop atStop(RepeatedRequest request, Reply reply) {
+    return new CopyTraffic.AtStop(
         reply.nanos(),
         Optional.of(request.name() + " " + reply.words())
             .filter(any -> !request.isUsual(reply))

@@ -10,17 +10,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CallMapTests {
   private static final String ENCRYPTED = "\27\3\3\0\40";
 
-  private static RecordedRun run(UnaryOperator<Traffic> tests) {
+  private static RecordedRun run(UnaryOperator<MadeUpCalls> tests) {
     return tests
-        .apply(new Traffic(new RecordedRun(new CallNames(), Optional.empty(), () -> 0)))
+        .apply(new MadeUpCalls(new RecordedRun(new CallNames(), Optional.empty(), () -> 0)))
         .run();
   }
 
-  private static CallMap learned(UnaryOperator<Traffic> tests) {
+  private static CallMap learned(UnaryOperator<MadeUpCalls> tests) {
     return CallMap.of(run(tests), run(tests));
   }
 
@@ -29,7 +31,7 @@ class CallMapTests {
   }
 
   @Test
-  void a_call_of_a_worker_belongs_to_no_request_even_if_one_is_under_way() {
+  void a_call_of_a_worker_is_not_counted_in_the_request_that_is_under_way() {
     CallMap map =
         learned(
             tests -> {
@@ -38,13 +40,103 @@ class CallMapTests {
                   .call("web", ENCRYPTED)
                   .call("worker", "delete from jobs")
                   .call("web", ENCRYPTED);
-              request.answered(Traffic.http(202, ""));
+              request.answered(MadeUpCalls.http(202, ""));
               return tests;
             });
 
     assertThat(words(map))
         .containsExactly(
-            "call 1, in POST /jobs", "DELETE jobs, outside of requests", "call 2, in POST /jobs");
+            "call 1, in POST /jobs", "DELETE jobs, after POST /jobs", "call 2, in POST /jobs");
+  }
+
+  @Test
+  void a_workers_polls_are_counted_from_the_write_that_leaves_its_job() {
+    UnaryOperator<MadeUpCalls> job =
+        tests ->
+            tests
+                .exchange("POST /jobs", 202, "", "lpush")
+                .call("worker", "lpop")
+                .call("worker", "hset");
+    CallMap map =
+        CallMap.of(
+            run(job), run(tests -> job.apply(tests.call("worker", "lpop").call("worker", "lpop"))));
+
+    assertThat(map.entries())
+        .extracting(each -> each.call().words() + " #" + each.call().number())
+        .containsExactly(
+            "LPUSH, in POST /jobs #1", "LPOP, after POST /jobs #1", "HSET, after POST /jobs #1");
+  }
+
+  @Test
+  void a_caller_dies_between_two_writes_but_not_within_a_transaction_or_after_its_last_write() {
+    CallMap map =
+        learned(
+            tests ->
+                tests.exchange(
+                    "POST /orders",
+                    201,
+                    "",
+                    "setnx",
+                    "begin",
+                    "insert into orders",
+                    "insert into items",
+                    "commit",
+                    "select 1",
+                    "del"));
+
+    assertThat(CallOrder.of(map))
+        .filteredOn(step -> step.way() == CallFault.KILL_CALLER)
+        .extracting(step -> step.call().name())
+        .containsExactly("SETNX", "COMMIT");
+  }
+
+  @Test
+  void only_a_call_in_plain_http_gets_an_error_answer() {
+    CallMap map =
+        learned(
+            tests ->
+                tests.exchange(
+                    "GET /a", 200, "", ENCRYPTED, "PRI * HTTP/2.0", "get", "GET /keys HTTP/1.1"));
+
+    assertThat(CallOrder.of(map))
+        .filteredOn(step -> step.way().isErrorAnswer())
+        .extracting(step -> step.call().name())
+        .containsExactly("GET /keys", "GET /keys");
+  }
+
+  @Test
+  void
+      of_the_calls_after_a_start_only_those_are_broken_that_fetch_something_and_never_come_again() {
+    RecordedRun steady = run(tests -> tests.exchange("GET /a", 200, "", "select * from notes"));
+    RecordedRun start =
+        run(
+            tests ->
+                tests
+                    .call("web", "create table notes")
+                    .call("web", ENCRYPTED)
+                    .call("web", "select * from settings")
+                    .call("web", "select * from settings")
+                    .exchange("GET /a", 200, "", "GET /keys HTTP/1.1", "select * from notes"));
+
+    assertThat(CallOrder.ofStart(CallMap.madeOnce("web", start, List.of(steady))))
+        .extracting(step -> step.way().word() + " " + step.call().name())
+        .containsExactly(
+            "answer-503 GET /keys", "drop-call GET /keys", "drop-call SELECT settings");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "answer-503 \"GET /keys\" #1 from web to auth after its start",
+        "answer-429 \"POST /charges\" #2 from web to pay in \"POST /orders\" #1, or call 3, resent 32 times",
+        "kill-caller \"BRPOP\" #1 from worker to db after \"POST /jobs\" #2",
+        "learn-calls of web after its start",
+        "action switchover",
+        "refuse mail.example.org:25",
+        "jump-clocks 86400s"
+      })
+  void a_step_is_written_as_it_was_read(String line) {
+    assertThat(StepText.of(StepText.read(line, List.of()))).isEqualTo(line);
   }
 
   @Test

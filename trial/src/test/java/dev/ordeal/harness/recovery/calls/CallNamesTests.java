@@ -12,7 +12,7 @@ class CallNamesTests {
   private final CallNames names = new CallNames();
 
   private String name(String bytes) {
-    return names.of(Traffic.bytes(bytes));
+    return names.of(MadeUpCalls.bytes(bytes));
   }
 
   @Test

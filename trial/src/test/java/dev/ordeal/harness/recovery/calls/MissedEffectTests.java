@@ -21,7 +21,7 @@ class MissedEffectTests {
 
   private static RecordedRun run(
       Optional<RecordedRun.Fault> fault, String toWrite, int status, String toRead) {
-    return new Traffic(new RecordedRun(new CallNames(), fault, () -> 0))
+    return new MadeUpCalls(new RecordedRun(new CallNames(), fault, () -> 0))
         .exchange("POST /notes", 200, toWrite, "commit")
         .exchange("GET /notes", status, toRead)
         .run();
@@ -46,7 +46,7 @@ class MissedEffectTests {
 
   private static boolean persists(Optional<MissedEffect> effect, int status, String... bodies) {
     for (String body : bodies) {
-      effect.orElseThrow().add(Answer.of(Traffic.http(status, body)).orElseThrow());
+      effect.orElseThrow().add(Answer.of(MadeUpCalls.http(status, body)).orElseThrow());
     }
     return effect.orElseThrow().persists();
   }
@@ -113,7 +113,8 @@ class MissedEffectTests {
             + packed.length()
             + "\r\n\r\n";
 
-    Answer answer = Answer.of(Traffic.bytes(hints + head.formatted("br") + packed)).orElseThrow();
+    Answer answer =
+        Answer.of(MadeUpCalls.bytes(hints + head.formatted("br") + packed)).orElseThrow();
 
     assertThat(answer)
         .isEqualTo(
@@ -124,8 +125,8 @@ class MissedEffectTests {
                 List.of("note", "7", "note", "7", "note", "7", "note", "7"),
                 true,
                 true));
-    assertThat(Answer.isInterim(Traffic.bytes(hints))).isTrue();
-    assertThat(Answer.of(Traffic.bytes(head.formatted("zstd") + packed)).orElseThrow().isRead())
+    assertThat(Answer.isInterim(MadeUpCalls.bytes(hints))).isTrue();
+    assertThat(Answer.of(MadeUpCalls.bytes(head.formatted("zstd") + packed)).orElseThrow().isRead())
         .isFalse();
   }
 
@@ -141,16 +142,16 @@ class MissedEffectTests {
   void a_packed_answer_in_chunks_is_read() throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
-      out.write(Traffic.bytes("saved note 7"));
+      out.write(MadeUpCalls.bytes("saved note 7"));
     }
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     all.write(
-        Traffic.bytes(
+        MadeUpCalls.bytes(
             "HTTP/1.1 201 \r\nContent-Encoding: gzip\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n"));
     all.write(packed.toByteArray(), 0, 5);
-    all.write(Traffic.bytes("\r\n%x\r\n".formatted(packed.size() - 5)));
+    all.write(MadeUpCalls.bytes("\r\n%x\r\n".formatted(packed.size() - 5)));
     all.write(packed.toByteArray(), 5, packed.size() - 5);
-    all.write(Traffic.bytes("\r\n0\r\n\r\n"));
+    all.write(MadeUpCalls.bytes("\r\n0\r\n\r\n"));
 
     Answer answer = Answer.of(all.toByteArray()).orElseThrow();
 

@@ -11,6 +11,7 @@ import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.target.ServicesTarget.Service;
+import dev.ordeal.report.search.Diagnosis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TablePlannerTests {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
-  private final TablePlanner planner = new TablePlanner(LIMIT, command -> {});
+  private final List<Command> commands = new ArrayList<>();
+  private final TablePlanner planner = new TablePlanner(LIMIT, commands::add);
 
   private static RecoveryTrials table(int services) {
     List<Service> all =
@@ -81,6 +83,27 @@ class TablePlannerTests {
   }
 
   @Test
+  void a_suspected_cell_is_shown_once_even_if_a_later_restart_suggests_another_cause() {
+    Question cell = firstOf(table(1));
+    for (Kind kind : List.of(Kind.ALONE, Kind.RESTARTS)) {
+      planner.begin(cell.trial(kind), List.of());
+      planner.suspect(cell.trial(kind), List.of("the tests still fail"));
+    }
+
+    for (String cause : List.of("s0 is stuck", "several services are stuck")) {
+      planner.explain(
+          cell.trial(Kind.RESTARTS),
+          new Diagnosis(cause, cause, List.of(), Diagnosis.Symptom.NEEDS_A_RESTART));
+      planner.showFindings();
+    }
+
+    assertThat(commands).filteredOn(Command.Show.class::isInstance).hasSize(1);
+    assertThat(planner.pendingFindings())
+        .extracting(Diagnosis::title)
+        .containsExactly("s0 is stuck");
+  }
+
+  @Test
   void a_failure_waits_for_the_check_that_the_tests_can_fail() {
     Question cell = firstOf(table(1));
     ends(cell, Kind.RESTARTS, Outcome.BROKEN);
@@ -103,10 +126,28 @@ class TablePlannerTests {
       Kind first, Outcome once, Kind second) {
     Question cell = firstOf(table(1));
     ends(cell, first, once);
-    assertThat(planner.repeats()).extracting(Job.Trial::kind).containsExactly(second);
 
-    ends(cell, second, Outcome.RECOVERED);
+    for (int left = second == Kind.RESTARTS ? 4 : 1; left > 0; left--) {
+      assertThat(planner.repeats()).extracting(Job.Trial::kind).containsExactly(second);
+      ends(cell, second, Outcome.RECOVERED);
+    }
     assertThat(cell.answer().orElseThrow().result().outcome()).isEqualTo(Outcome.UNCLEAR);
+  }
+
+  @Test
+  void a_failure_that_needs_a_certain_moment_counts_once_a_further_repeat_has_shown_it() {
+    Question cell = firstOf(table(1));
+    hear(new Job.StopAll(), Outcome.RECOVERED);
+    ends(cell, Kind.ALONE, Outcome.BROKEN);
+    ends(cell, Kind.RESTARTS, Outcome.RECOVERED);
+    passWithoutFault();
+    assertThat(cell.isSuspected()).isTrue();
+
+    ends(cell, Kind.RESTARTS, Outcome.BROKEN);
+    passWithoutFault();
+
+    assertThat(cell.isConfirmed()).isTrue();
+    assertThat(List.of(cell.failedTrials(), cell.trials())).containsExactly(2, 3);
   }
 
   @Test
@@ -129,7 +170,12 @@ class TablePlannerTests {
                 call ->
                     table.services().stream()
                         .map(
-                            each -> new Cell(each, ServiceFault.FIRST_START, OptionalInt.of(call))))
+                            each ->
+                                new Cell(
+                                    each,
+                                    ServiceFault.FIRST_START,
+                                    OptionalInt.of(call),
+                                    Optional.empty())))
             .toList();
     planner.plan(table, cells);
     List<String> tried = new ArrayList<>();
@@ -150,6 +196,18 @@ class TablePlannerTests {
     }
 
     assertThat(tried).containsExactly("s0 2", "s1 2", "s0 20", "s1 20", "s1 100");
+  }
+
+  @Test
+  void the_day_follows_the_main_faults_so_that_a_trial_for_each_of_those_gives_a_pass() {
+    RecoveryTrials main = table(2);
+    Service first = main.cells().get(0).service();
+    RecoveryTrials all =
+        main.with(List.of(new Cell(first, ServiceFault.PAUSE), new Cell(first, ServiceFault.DAY)));
+    SimulatedRounds rounds = new SimulatedRounds(all, Duration.ZERO);
+
+    assertThat(IntStream.generate(rounds::next).limit(10))
+        .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 9, 8);
   }
 
   @Test

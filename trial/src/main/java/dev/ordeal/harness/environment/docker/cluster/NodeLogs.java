@@ -7,8 +7,8 @@ import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.ErrorLines;
 import dev.ordeal.harness.environment.NodeFiles;
+import dev.ordeal.harness.environment.TimedLog;
 import dev.ordeal.harness.environment.real.LastLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,9 +55,13 @@ public final class NodeLogs {
 
   /** Returns the last lines of the container's output, or a note why they cannot be read. */
   public String tail(String container, int lines) {
+    return tail(container, lines, /* isTimed= */ false);
+  }
+
+  private String tail(String container, int lines, boolean isTimed) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();
     try {
-      read(container, lines, false, tail);
+      read(container, lines, isTimed, tail);
     } catch (RuntimeException | IOException e) {
       return "(cannot read its output: " + EngineError.of(e) + ")";
     }
@@ -162,7 +166,8 @@ public final class NodeLogs {
 
   /** Returns the line that most likely says why the container has ended. */
   public String cause(String container) {
-    return ErrorLines.cause(tail(container, TRACE_LINES)).orElse("(no output)");
+    return TimedLog.causeOfExit(tail(container, TRACE_LINES, /* isTimed= */ true))
+        .orElse("(no output)");
   }
 
   /** Returns the end of the container's output, each line after its time. */

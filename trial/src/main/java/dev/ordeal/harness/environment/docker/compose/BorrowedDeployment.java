@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.InterruptedStart;
 import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.harness.environment.TimedLog;
 import dev.ordeal.harness.environment.docker.cluster.ContainerDeployment;
 import dev.ordeal.harness.environment.docker.cluster.DockerEngine;
 import dev.ordeal.harness.environment.docker.cluster.EngineError;
@@ -16,7 +17,6 @@ import dev.ordeal.harness.environment.docker.cluster.NodeLogs;
 import dev.ordeal.harness.environment.docker.cluster.NodeNetwork;
 import dev.ordeal.harness.environment.docker.cluster.Parallel;
 import dev.ordeal.harness.environment.egress.Egress;
-import dev.ordeal.harness.environment.local.link.Traffic;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ClientView;
@@ -28,7 +28,6 @@ import dev.ordeal.workload.Completion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,14 +39,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A trial's view of containers that Ordeal did not create. */
 final class BorrowedDeployment extends ContainerDeployment implements Containers {
-  private static final Pattern TIMED =
-      Pattern.compile("(?s)(\\d{4}-[\\d-]{5}T[\\d:]{8}\\.\\d{9}Z) (.*)");
   private static final Runtime.Version API_OF_DOCKER_25 = Runtime.Version.parse("1.44");
 
   private final Map<String, NodeContainer> processes;
@@ -268,18 +263,12 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
     Instant zero = Instant.now().minusNanos(loop().now());
     return containers.stream()
         .filter(each -> each.service().equals(service))
-        .flatMap(each -> timedLog(each.id()).lines())
-        .map(TIMED::matcher)
-        .filter(Matcher::matches)
-        .map(
-            line ->
-                new LogEntry(
-                    Duration.between(zero, Instant.parse(line.group(1))).toNanos(), line.group(2)))
+        .flatMap(each -> TimedLog.entries(timedLog(each.id()), zero))
         .toList();
   }
 
   @Override
-  public List<Traffic> traffic(List<String> formerAddresses) {
+  public List<NetworkView> traffic(List<String> formerAddresses) {
     List<String> counted =
         Stream.concat(
                 formerAddresses.stream(),

@@ -15,7 +15,8 @@ final class CallTap {
 
   /** Decides about a call from an address. */
   interface Decider {
-    CallTaps.Decision decide(CallTaps.Handle call, String address, byte[] beginning);
+    CallTaps.Decision decide(
+        CallTaps.Handle call, String address, boolean isAtReply, byte[] beginning);
   }
 
   private final String service;
@@ -44,7 +45,7 @@ final class CallTap {
   }
 
   void forgetObservers() {
-    observers.clear();
+    observers.values().removeIf(each -> !each.awaitsClose());
   }
 
   private void hear(String[] words) {
@@ -52,7 +53,8 @@ final class CallTap {
       case "call" -> {
         Call call =
             new Call(service, Integer.parseInt(words[3]), words[4].equals("first"), words[1], this);
-        CallTaps.Decision decision = decider.decide(call, words[2], HEX.parseHex(words[5]));
+        CallTaps.Decision decision =
+            decider.decide(call, words[2], words[4].equals("waited"), HEX.parseHex(words[5]));
         if (!decision.equals(CallTaps.Decision.PASS)) {
           observers.put(call.id(), decision.observer());
         }

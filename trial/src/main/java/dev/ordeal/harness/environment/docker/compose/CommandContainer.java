@@ -167,7 +167,7 @@ record CommandContainer(
   }
 
   /** Returns nothing for a container without addresses, which may be in this machine's network. */
-  Optional<Containers.Traffic> traffic(List<String> counted) {
+  Optional<Containers.NetworkView> traffic(List<String> counted) {
     if (addresses().isEmpty()) {
       return Optional.empty();
     }
@@ -195,7 +195,7 @@ record CommandContainer(
           .warn("cannot see the network of {}: {}", service, EngineError.of(e));
       return Optional.empty();
     }
-    return Optional.of(new Containers.Traffic(service, addresses(), sockets, attempts));
+    return Optional.of(new Containers.NetworkView(service, addresses(), sockets, attempts));
   }
 
   /** Kills it without the stop signal. The engine answers once it has ended. */

@@ -97,15 +97,19 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
     start.addresses().forEach(address -> services.put(address, container.service()));
     String helper =
         container.helpers().inside(container.id(), container.service(), HelperContainers.IDLE);
-    CallTap tap =
-        new CallTap(
-            container.service(),
-            (call, address, beginning) ->
-                senders.contains(address)
-                    ? Decision.PASS
-                    : listener.heard(call, serviceAt(address), beginning));
+    CallTap tap = new CallTap(container.service(), this::decide);
     attached.put(container, new Attached(start, helper, tap));
     tap.start(container.client(), helper);
+  }
+
+  private Decision decide(Handle call, String address, boolean isAtReply, byte[] beginning) {
+    if (senders.contains(address)) {
+      return Decision.PASS;
+    }
+    Optional<String> caller = serviceAt(address);
+    return isAtReply
+        ? caller.map(name -> listener.heardAtReply(call, name, beginning)).orElse(Decision.PASS)
+        : listener.heard(call, caller, beginning);
   }
 
   private Optional<String> serviceAt(String address) {

@@ -78,6 +78,7 @@ final class EgressGuard implements AutoCloseable {
         program.start(
             project.client(), helpers.guarding(project), this::hear, "ordeal-egress", prefix);
         isGuarding = true;
+        egress.setAskAgain(() -> program.tell("ask"));
       } catch (EnvironmentException e) {
         giveUp(e.getMessage());
       } catch (RuntimeException e) {
@@ -135,18 +136,25 @@ final class EgressGuard implements AutoCloseable {
 
   private Decision decide(String[] words) {
     Destination to = destination(words);
-    if (words[0].equals("later")) {
-      egress.sends(to);
-      return Decision.WATCH;
-    }
     SharedHosts shared = egress.policy().shared();
     long sharedNames = to.hosts().stream().filter(host -> shared.covers(host, to.port())).count();
-    if (sharedNames == to.hosts().size() || shared.covers(words[2], to.port())) {
-      egress.policy().countShared(to);
+    boolean isShared = sharedNames == to.hosts().size() || shared.covers(words[2], to.port());
+    boolean isLater = words[0].equals("later");
+    if (!isShared && sharedNames > 0 && words[0].equals("new") && !to.isUdp()) {
+      return Decision.PEEK;
+    }
+    if ((isShared || isLater || egress.isOpen()) && !egress.reaches(to)) {
+      return Decision.REFUSE;
+    }
+    if (isShared) {
+      if (!isLater) {
+        egress.policy().countShared(to);
+      }
       return Decision.PASS;
     }
-    if (sharedNames > 0 && words[0].equals("new") && !to.isUdp()) {
-      return Decision.PEEK;
+    if (isLater) {
+      egress.sends(to);
+      return Decision.WATCH;
     }
     return egress.connects(to) ? Decision.WATCH : Decision.REFUSE;
   }

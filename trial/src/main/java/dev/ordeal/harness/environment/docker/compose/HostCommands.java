@@ -27,7 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * Runs the user's commands on this machine, so that their calls of Compose reach one trial's
  * project.
  */
-final class HostCommands implements HostPorts.Copy, AutoCloseable {
+final class HostCommands implements HostPorts.ReachableCopy, AutoCloseable {
   private static final String ADVICE =
       "Ordeal starts and stops the stack: give it only the command that runs the tests, and put other preparations into --set setup=COMMAND.";
 

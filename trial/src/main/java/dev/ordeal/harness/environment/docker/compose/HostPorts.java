@@ -37,7 +37,7 @@ final class HostPorts implements AutoCloseable {
   private static final long POLL_MILLIS = 250;
 
   /** A copy that commands on the host can reach. Its containers are known by their names. */
-  interface Copy {
+  interface ReachableCopy {
     String project();
 
     boolean runsCommand();
@@ -63,7 +63,7 @@ final class HostPorts implements AutoCloseable {
 
   private final Timer polls = new Timer("ordeal-port-polls", /* isDaemon= */ true);
   private boolean keepsClients;
-  private Optional<Copy> reached = Optional.empty();
+  private Optional<ReachableCopy> reached = Optional.empty();
 
   /** Holds all ports of a stack, and refuses if one is in use. */
   HostPorts(DockerClient client, Stack stack) throws EnvironmentException, IOException {
@@ -163,7 +163,7 @@ final class HostPorts implements AutoCloseable {
   }
 
   /** Leads the ports to a copy, and ends the connections to any other. */
-  synchronized void leadTo(Copy copy) throws IOException {
+  synchronized void leadTo(ReachableCopy copy) throws IOException {
     if (!isReached(copy)) {
       relay.dropConnections();
     }
@@ -172,12 +172,12 @@ final class HostPorts implements AutoCloseable {
     keepsClients |= relay.hasClients();
   }
 
-  private boolean isReached(Copy copy) {
+  private boolean isReached(ReachableCopy copy) {
     return reached.filter(copy::equals).isPresent();
   }
 
   /** Brings the routes up to date with a copy's containers, if the ports lead to it. */
-  synchronized void follow(Copy copy) throws IOException {
+  synchronized void follow(ReachableCopy copy) throws IOException {
     if (!isReached(copy) || held.isEmpty()) {
       return;
     }
@@ -220,7 +220,7 @@ final class HostPorts implements AutoCloseable {
     }
   }
 
-  synchronized void leave(Copy copy) throws IOException {
+  synchronized void leave(ReachableCopy copy) throws IOException {
     if (isReached(copy)) {
       reached = Optional.empty();
       relay.lead(Map.of());

@@ -48,9 +48,11 @@ final class MountIsolation {
         .services()
         .forEach(
             (name, service) -> {
+              int refusals = sharing.refusals();
               if (service.get("volumes") instanceof ArrayNode mounts) {
                 for (int i = 0; i < mounts.size(); i++) {
                   mount("service " + name, mounts, i);
+                  sharing.mayLeaveOut(name, refusals);
                 }
               }
               for (JsonNode device : service.path("devices")) {

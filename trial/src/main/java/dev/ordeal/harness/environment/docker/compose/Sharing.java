@@ -22,6 +22,9 @@ final class Sharing {
   /** Why the trial cannot have its own, by name. */
   private final Map<String, String> refused = new LinkedHashMap<>();
 
+  private final Set<String> dispensable = new TreeSet<>();
+  private int refusals;
+
   Sharing(List<String> allowed) {
     this(allowed, SharedHosts.NONE);
   }
@@ -60,6 +63,21 @@ final class Sharing {
   void require(String name, String why) {
     if (!allows(name)) {
       refused.putIfAbsent(name, why);
+      refusals++;
+    }
+  }
+
+  int refusals() {
+    return refusals;
+  }
+
+  /**
+   * Notes that leaving a service out would help, if the count of refusals has grown while it was
+   * read.
+   */
+  void mayLeaveOut(String service, int before) {
+    if (refusals > before) {
+      dispensable.add(service);
     }
   }
 
@@ -83,9 +101,17 @@ final class Sharing {
 
   EnvironmentException refusal(String why, Collection<String> names) {
     return EnvironmentException.refusal(
-        "%s: change that, or let the trial use and change yours with --share %s"
+        "%s: change that,%s or let the trial use and change yours with --share %s"
             .formatted(
                 why,
+                dispensable.isEmpty()
+                    ? ""
+                    : dispensable.stream()
+                        .collect(
+                            Collectors.joining(
+                                ",without:",
+                                " end --compose with ,without:",
+                                " if the tests do not need that,")),
                 Stream.concat(used.stream(), names.stream()).collect(Collectors.joining(","))));
   }
 }

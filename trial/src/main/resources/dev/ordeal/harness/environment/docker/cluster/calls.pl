@@ -3,19 +3,21 @@
 # container's network and sees packets through a queue of the kernel (nfnetlink_queue). So it also works
 # on connections that are older than itself, and the server keeps seeing its callers' addresses.
 #
-# A call is what a client sends on a new connection, or after a reply. DATA is hexadecimal.
+# A call is what a client sends on a new connection, after a reply, or after a pause in which it has got no
+# reply. The control frames of HTTP/2, such as PING, are neither calls nor replies. DATA is hexadecimal.
 #
 # It prints:
 #   ready
-#   call ID ADDRESS PORT first|later DATA
-#                               a call of a connection begins, and waits for one of the decisions below
+#   call ID ADDRESS PORT first|later|waited DATA
+#                               a call of a connection begins, and waits for one of the decisions below. After
+#                               "waited" it is its reply that begins: the call has passed before a later one
 #   sent ID DATA                the bytes of a recorded call; none for what is sent while a reply is held
 #   answer ID DATA              the bytes of a recorded reply; of any other only that it has begun
-#   closed ID caller|server     an end has closed the connection of a recorded or held call
+#   closed ID caller|server     an end has closed the connection of a call that is recorded, held or answered
 #   synced
 #
 # It reads:
-#   pass | record | hold-call | drop-call | drop-reply | hold-reply
+#   pass | record | hold-call | drop-call | drop-reply | hold-reply | answer-503 | answer-429
 #   go ID                       delivers a call that was held, and goes on recording it
 #   ignore ADDRESS...           passes the calls from these addresses unreported, and prints "synced"
 #   detach ID                   resets a call for its client only; the server keeps working on it
@@ -23,6 +25,7 @@
 use strict;
 use warnings;
 use IO::Select;
+use POSIX ();
 use Socket qw(:DEFAULT MSG_DONTWAIT);
 
 # Constants of Linux, and of linux/netfilter/nfnetlink_queue.h.
@@ -32,19 +35,28 @@ my ($PACKET_HEADER, $PAYLOAD, $VERDICT_HEADER) = (1, 10, 2);
 my ($CONFIG_COMMAND, $CONFIG_COPY, $CONFIG_MASK, $CONFIG_FLAGS) = (1, 2, 4, 5);
 my ($BIND, $COPY_PACKET, $FAIL_OPEN, $UNSEGMENTED) = (1, 2, 1, 4);
 my ($DROP, $ACCEPT) = (0, 1);
-my ($FIN, $SYN, $RST) = (1, 2, 4);
+my ($FIN, $SYN, $RST, $PSH, $ACK) = (1, 2, 4, 8, 16);
 
 my $QUEUE          = 60_000;
 my $TO_QUEUE       = "-j NFQUEUE --queue-num $QUEUE --queue-bypass";
 my $NAME_BYTES     = 1024;
 my $RECORDED_BYTES = 256 << 10;
 my $HELD_PACKETS   = 100;
+my $PAUSE_TICKS    = 3;    # of 10 ms
+my $HTTP_REQUEST   = qr{\A[A-Z]{3,9} (?:/|https?://)};
+my $HTTP_CLOSE     = qr{\A[^\r\n]*HTTP/1\.0|\A(?:[^\r\n]++\r\n)+connection: *close}i;
+
+# The status, the further headers and the page of each error answer.
+my %ERROR_ANSWERS = (
+    'answer-503' => ['503 Service Unavailable', '', 'No server is available to handle this request.'],
+    'answer-429' => ['429 Too Many Requests', "Retry-After: 1\r\n", 'Please try again later.']);
 
 my ($netlink, $raw, $iptables);
 my %connections;    # by the addresses and ports of both ends
 my %calls;          # the connections of recorded and held calls, by id
+my %closing_ports;  # whether the last HTTP answer from a port has ended its connection
 my %ignored;
-my ($input, $last_id) = ('', 0);
+my ($input, $last_id, $syncs) = ('', 0, 0);
 
 sub tell_kernel {
     my ($type, %attributes) = @_;
@@ -75,17 +87,18 @@ sub open_queue {
     die "this kernel has no packet queues in containers\n";
 }
 
-sub send_reset {
-    my ($from, $from_port, $to, $to_port, $sequence) = @_;
-    my $tcp = pack('n n N N C C n n n', $from_port, $to_port, $sequence, 0, 5 << 4, $RST, 0, 0, 0);
-    my $sum = unpack('%32n*', $from . $to . pack('n n', 6, 20) . $tcp);
+sub send_segment {
+    my ($from, $from_port, $to, $to_port, $sequence, $acknowledged, $flags, $data) = @_;
+    my $tcp = pack('n n N N C C n n n', $from_port, $to_port, $sequence, $acknowledged, 5 << 4, $flags, 0xffff, 0, 0) . $data;
+    my $sum = unpack('%32n*', $from . $to . pack('n n', 6, length $tcp) . $tcp . "\0");
     $sum = ($sum & 0xffff) + ($sum >> 16) while $sum >> 16;
     substr($tcp, 16, 2, pack('n', ~$sum & 0xffff));
-    send($raw, pack('C C n n n C C n', 0x45, 0, 40, 0, 0, 64, 6, 0) . $from . $to . $tcp, 0, pack_sockaddr_in(0, $to));
+    send($raw, pack('C C n n n C C n', 0x45, 0, 20 + length $tcp, 0, 0, 64, 6, 0) . $from . $to . $tcp, 0, pack_sockaddr_in(0, $to));
 }
 
-sub reset_client { my ($it) = @_; send_reset(@$it{qw(server port client client_port client_awaits)}) }
-sub reset_server { my ($it) = @_; send_reset(@$it{qw(client client_port server port server_awaits)}) }
+sub send_to_client { my $it = shift; send_segment(@$it{qw(server port client client_port client_awaits)}, @_) }
+sub reset_client { send_to_client(@_, 0, $RST, '') }
+sub reset_server { my ($it) = @_; send_segment(@$it{qw(client client_port server port server_awaits)}, 0, $RST, '') }
 
 sub reset_both {
     my ($it) = @_;
@@ -111,14 +124,55 @@ sub new_data {
     return substr($data, $old);
 }
 
-sub begin_call {
-    my ($it, $data) = @_;
+# Answers in the server's place. The connection stays open if the server would keep it, so that a client
+# that never closes it leaks it.
+sub answer_with_error {
+    my ($it, $sequence) = @_;
+    my ($status, $headers, $text) = @{$ERROR_ANSWERS{$it->{decision}}};
+    my $page = "<html><body><h1>$status</h1>\n$text\n</body></html>\n";
+    my $answer = "HTTP/1.1 $status\r\n${headers}Content-Type: text/html\r\nContent-Length: " . length($page)
+        . "\r\nConnection: close\r\n\r\n" . ($it->{name} =~ /\AHEAD / ? '' : $page);
+    my $ends = $closing_ports{$it->{port}} || $it->{name} =~ $HTTP_CLOSE ? $FIN : 0;
+    send_to_client($it, $it->{client_sent}, $ACK | $PSH | $ends, $answer);
+    $it->{has_error_answer} = 1;
+    $it->{answer_end} = ($it->{client_awaits} + $ends + length $answer) & 0xffffffff;
+    $it->{server_awaits} = $sequence;
+    reset_server($it);
+    return $DROP;
+}
+
+# Acknowledges the rest of a call that has got an error answer, and resets the connection at anything else.
+sub after_error_answer {
+    my ($it, $sequence, $flags, $data) = @_;
+    $it->{client_awaits} = $it->{answer_end};
+    if ($flags & ($FIN | $RST) || new_data($it, 'client_sent', $sequence, $data) =~ $HTTP_REQUEST) {
+        print "closed $it->{id} caller\n" if delete $calls{$it->{id}};
+        reset_client($it) unless $flags & $RST;
+    } elsif ($data ne '') {
+        send_to_client($it, $it->{client_sent}, $ACK, '');
+    }
+    return $DROP;
+}
+
+# Returns whether data consists of the frames SETTINGS, PING and WINDOW_UPDATE of HTTP/2.
+sub is_control {
+    my ($data) = @_;
+    while ($data =~ /\A\0\0(?:(.)\x04[\0\1]\0{4}|(\x08)\x06[\0\1]\0{4}|(\x04)\x08\0.{4})/s) {
+        my $length = 9 + ord $+;
+        return $length == length $data if $length >= length $data;
+        substr($data, 0, $length, '');
+    }
+    return 0;
+}
+
+# Reports the latest call of a connection under a new id, and waits for the decision.
+sub decide {
+    my ($it, $place) = @_;
     my $address = inet_ntoa($it->{client});
-    my $place = $it->{id} ? 'later' : 'first';
     delete $calls{$it->{id} // ''};
-    @$it{qw(id is_asking sent answer)} = (++$last_id, 1, 0, 0);
+    $it->{id} = ++$last_id;
     return 'ignored' if $ignored{$address};
-    print "call $last_id $address $it->{port} $place ", unpack('H*', substr($data, 0, $NAME_BYTES)), "\n";
+    print "call $last_id $address $it->{port} $place ", unpack('H*', $it->{name}), "\n";
     $calls{$it->{id}} = $it;
     $it->{waiting} = [];    # "go" can overtake the decision
     my $decision;
@@ -128,8 +182,18 @@ sub begin_call {
     }
     delete $it->{waiting} if $decision ne 'hold-call';
     $decision = 'record'  if $decision eq 'hold-call';
-    delete $calls{$it->{id}} if $decision ne 'record' && $decision ne 'hold-reply';
+    delete $calls{$it->{id}} if $decision =~ /^(pass|drop-)/;
     return $decision;
+}
+
+sub is_left_alone { my ($it) = @_; return $it->{decision} eq 'pass' || $it->{decision} eq 'ignored' }
+
+# The body of an HTTP request may come late, and belongs to its call all the same.
+sub begins_call {
+    my ($it) = @_;
+    return 1 unless $it->{is_asking};
+    return is_left_alone($it) && $it->{name} !~ $HTTP_REQUEST
+        && ($it->{syncs} != $syncs || (POSIX::times)[0] - $it->{ticks} >= $PAUSE_TICKS);
 }
 
 # Returns no verdict for a packet that is held.
@@ -139,11 +203,17 @@ sub from_client {
     return $ACCEPT if $data eq '';
     $data = new_data($it, 'client_sent', $sequence, $data);
     return $it->{waiting} ? $DROP : $ACCEPT if $data eq '';
+    return $ACCEPT if is_control($data) && !$it->{waiting};
     if ($it->{held}) {
         print "sent $it->{id} \n";
         return $ACCEPT;
     }
-    $it->{decision} = begin_call($it, $data) unless $it->{is_asking};
+    if (begins_call($it)) {
+        @$it{qw(name is_asking sent answer)} = (substr($data, 0, $NAME_BYTES), 1, 0, 0);
+        $it->{decision} = decide($it, $it->{id} ? 'later' : 'first');
+    }
+    @$it{qw(syncs ticks)} = ($syncs, (POSIX::times)[0]);
+    return answer_with_error($it, $sequence) if $ERROR_ANSWERS{$it->{decision}};
     if ($it->{decision} eq 'drop-call') {
         $it->{server_awaits} = $sequence;
         return reset_both($it);
@@ -154,20 +224,30 @@ sub from_client {
     return undef;
 }
 
+sub begin_reply {
+    my ($it) = @_;
+    print "answer $it->{id} \n" if $it->{decision} ne 'record' && $it->{decision} ne 'ignored';
+    return if !is_left_alone($it) || $it->{id} == $last_id;
+    $it->{decision} = decide($it, 'waited');
+    $it->{decision} = 'drop-reply' if $it->{decision} eq 'drop-call' || $ERROR_ANSWERS{$it->{decision}};
+    print "answer $it->{id} \n" if $it->{decision} ne 'ignored';
+}
+
 # Returns no verdict for a packet that is held.
 sub from_server {
     my ($it, $packet, $sequence, $acknowledged, $data) = @_;
     $it->{server_awaits} = $acknowledged;
     return $ACCEPT if $data eq '';
-    my $decision = $it->{decision} // 'ignored';
+    $it->{decision} //= 'ignored';
     $data = new_data($it, 'server_sent', $sequence, $data);
-    if ($data ne '') {
-        record($it, 'answer', $data) if $decision eq 'record';
+    if ($data ne '' && !is_control($data)) {
+        record($it, 'answer', $data) if $it->{decision} eq 'record';
         # After 100 Continue or 103 Early Hints, the call goes on and its reply is still to come.
         return $ACCEPT if $data =~ m{\A(?:HTTP/1\.1 10[023](?:[^\r\n]++\r\n|\r\n)(?:[^\r\n]++\r\n)*+\r\n)++\z};
-        print "answer $it->{id} \n" if $it->{is_asking} && $decision ne 'record' && $decision ne 'ignored';
-        return reset_both($it) if $decision eq 'drop-reply';
-        $it->{held} //= [] if $decision eq 'hold-reply';
+        $closing_ports{$it->{port}} = $data =~ $HTTP_CLOSE if $data =~ m{\AHTTP/1};
+        begin_reply($it) if $it->{is_asking};
+        return reset_both($it) if $it->{decision} eq 'drop-reply';
+        $it->{held} //= [] if $it->{decision} eq 'hold-reply';
         $it->{is_asking} = 0;
     }
     return $ACCEPT unless $it->{held};
@@ -192,6 +272,9 @@ sub judge {
     }
     if ($it->{is_reset}) {
         return $flags & $RST ? $ACCEPT : reset_both($it);
+    }
+    if ($it->{has_error_answer}) {
+        return $is_incoming ? after_error_answer($it, $sequence, $flags, $data) : $ACCEPT;
     }
     if ($it->{is_detached} && ($is_incoming || $flags & $RST)) {
         return $is_incoming ? $DROP : $ACCEPT;
@@ -258,6 +341,7 @@ sub obey {
     my ($verb, @words) = split ' ', substr($input, 0, 1 + index($input, "\n"), '');
     if ($verb eq 'ignore') {
         %ignored = map { $_ => 1 } @words;
+        $syncs++;
         print "synced\n";
     } elsif ($verb eq 'detach') {
         detach($calls{$words[0]}) if $calls{$words[0]};

@@ -17,6 +17,7 @@
 #
 # It reads:
 #   pass | peek | watch | refuse
+#   ask             reports the next data of each connection that has passed as "later"
 #   count           prints how many of the bridges exist, and then "synced"
 use strict;
 use warnings;
@@ -199,6 +200,10 @@ sub read_input { $is_alone = !sysread(STDIN, $input, 1 << 16, length $input) }
 # Carries out one line of the input, or returns it if it is a decision.
 sub obey {
     chomp(my $verb = substr($input, 0, 1 + index($input, "\n"), ''));
+    if ($verb eq 'ask') {
+        $_->{decision} =~ s/^pass$/watch/ for values %decisions;
+        return undef;
+    }
     return $verb if $verb ne 'count';
     open my $devices, '<', '/proc/net/dev' or die "/proc/net/dev: $!\n";
     print 'bridges ', scalar(grep { /^\s*\Q$prefix/ } <$devices>), "\nsynced\n";

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * The traffic of one copy of a stack, made of two recorded runs of its tests. Its methods are
  * called in the trial's loop.
  */
-public final class Traffic {
+public final class CopyTraffic {
   /** A request that was under way at a graceful stop, with an error if it was dropped. */
   public record AtStop(long nanos, Optional<String> error) {}
 
@@ -44,7 +44,7 @@ public final class Traffic {
   private boolean isStopped;
 
   /** Prepares it without sending anything. */
-  public Traffic(RecordedRun earlier, RecordedRun later, Resender sender, RunningCopy copy) {
+  public CopyTraffic(RecordedRun earlier, RecordedRun later, Resender sender, RunningCopy copy) {
     this.sender = sender;
     this.copy = copy;
     candidates = RepeatedRequest.of(earlier, later, sender::allows);

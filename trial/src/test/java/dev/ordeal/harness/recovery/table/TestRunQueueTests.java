@@ -8,10 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TurnsTests {
+class TestRunQueueTests {
   private static final long SECOND = 1_000_000_000L;
 
-  private final Turns turns = new Turns();
+  private final TestRunQueue turns = new TestRunQueue();
   private final List<Copy> granted = new ArrayList<>();
 
   private Copy ask(Copy copy, Urgency urgency, double share, long second) {

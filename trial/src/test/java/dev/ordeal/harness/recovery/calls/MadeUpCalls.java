@@ -6,7 +6,7 @@ import dev.ordeal.harness.environment.CallTaps;
 import java.util.Optional;
 
 /** Tells a {@link RecordedRun} of requests and calls, as the taps of a stack do. */
-record Traffic(RecordedRun run) {
+record MadeUpCalls(RecordedRun run) {
   private record To(String service, int port) implements CallTaps.Handle {
     @Override
     public boolean isFirst() {
@@ -41,7 +41,7 @@ record Traffic(RecordedRun run) {
   }
 
   /** Has web get a request, make these calls to db, and answer. */
-  Traffic exchange(String line, int status, String body, String... calls) {
+  MadeUpCalls exchange(String line, int status, String body, String... calls) {
     CallTaps.Observer exchange = request(line);
     for (String each : calls) {
       call("web", each);
@@ -50,7 +50,7 @@ record Traffic(RecordedRun run) {
     return this;
   }
 
-  Traffic call(String caller, String text) {
+  MadeUpCalls call(String caller, String text) {
     run.heard(new To("db", 5432), Optional.of(caller), bytes(text))
         .observer()
         .answered(new byte[0]);

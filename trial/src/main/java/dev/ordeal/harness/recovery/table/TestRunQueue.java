@@ -14,7 +14,7 @@ import java.util.Optional;
  * the number of runs, so a copy whose tests hang until their time-out gets fewer runs than one
  * whose tests pass. This is start-time fair queueing. Not thread-safe.
  */
-final class Turns {
+final class TestRunQueue {
   /** A copy that has been idle, if only between two runs, can save at most this much time. */
   private static final long CREDIT_NANOS = 2_000_000_000L;
 
