@@ -1,0 +1,2 @@
+const serve = require('items-server');
+serve(async (method, id) => id);

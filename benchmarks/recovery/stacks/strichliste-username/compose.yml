@@ -1,0 +1,11 @@
+# The bug is from https://github.com/hackerspace-bootstrap/strichliste/issues/132
+services:
+  db:
+    extends: {file: ../../services.yml, service: mariadb}
+    volumes: ["db:/var/lib/mysql"]
+  api:
+    extends: {file: ../../services.yml, service: entry}
+    command: node api.js
+    volumes: [".:/stack:ro"]
+    depends_on: {db: {condition: service_healthy}}
+volumes: {db: {}}
