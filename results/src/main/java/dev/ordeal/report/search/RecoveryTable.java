@@ -31,7 +31,10 @@ public record RecoveryTable(List<RecoveryCell> cells) {
     return cells.stream().map(RecoveryCell::service).distinct().toList();
   }
 
-  /** Returns the rows that have a cell in these columns, or all rows if there is no column. */
+  /**
+   * Returns the services that have a cell for one of these faults. If no fault is given, returns
+   * all services.
+   */
   public List<String> services(List<String> faults) {
     return services().stream()
         .filter(
@@ -103,7 +106,10 @@ public record RecoveryTable(List<RecoveryCell> cells) {
     return needed().stream().filter(each -> each.state() == State.NOT_TRIED).count();
   }
 
-  /** Returns whether a search may end at its usual time. It goes on for a pass, and for the day. */
+  /**
+   * Returns whether a search may end at its usual time. It must first try the cells that a pass
+   * needs, and the cell in which a day passes.
+   */
   public boolean mayEnd() {
     return missing() == 0
         && cells.stream()

@@ -174,8 +174,8 @@ public enum ServiceFault {
   ROLLING_UPDATE(PodFault.ROLL_OUT, "%s gets a rolling update"),
   SCALE_DOWN(PodFault.SCALE_DOWN, "%s has no pods for a minute"),
   /**
-   * Its only cell is for the whole stack. The wait lets timers do what they would have done
-   * meanwhile.
+   * This fault has one cell, for the whole stack. Its wait lets the timers run that came due during
+   * the day.
    */
   DAY("clock:jump", "a day passes") {
     @Override

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 record StepFault(
     String family, WalkStep step, List<String> places, Supplier<Optional<String>> effect)
     implements FaultInjection {
-  /** Returns the fault of a call, which has been hit so many times. */
+  /** Returns the fault of a call. {@code hits} counts the calls that the fault has struck. */
   static StepFault of(WalkStep.AtCall step, List<String> nodes, IntSupplier hits) {
     boolean isOverlap = step instanceof WalkStep.Overlap;
     return new StepFault(

@@ -38,8 +38,8 @@ final class CallQueue {
   private static final Duration FOR_HOLDS = FOR_DROPS.plusMinutes(2);
 
   /**
-   * A restart of a caller undoes what it has leaked, so the faults that need one come in a row.
-   * They begin when the quick faults are done, or take this stretch of the time.
+   * Restarting a caller frees what it has leaked, which would hide the leak. The faults that need a
+   * restart therefore run together, after the quick faults or from this time at the latest.
    */
   private static final Duration RESTARTS_FROM = Duration.ofMinutes(2);
 
