@@ -48,7 +48,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Whether slow tests run, whether with all rounds, and the list of skipped tests; see the module testing -->
@@ -64,62 +64,64 @@
     <forkCount>2</forkCount>
 
     <!-- Libraries -->
-    <archunit.version>1.5.0</archunit.version>
-    <asm.version>9.10.1</asm.version>
+    <archunit.version>1.5.1</archunit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <clojure.version>1.12.4</clojure.version>
-    <commons-statistics.version>1.2</commons-statistics.version>
+    <clojure.version>1.12.8</clojure.version>
+    <commons-statistics.version>1.3</commons-statistics.version>
     <antithesis.version>1.4.4</antithesis.version>
-    <curator.version>5.7.0</curator.version>
-    <h2.version>2.5.252</h2.version>
+    <curator.version>5.9.0</curator.version>
+    <h2.version>2.6.260</h2.version>
     <!-- The CP subsystem needs a licence since 5.5; 5.4 is untested -->
     <hazelcast.version>5.3.8</hazelcast.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
     <knossos.version>0.3.15</knossos.version>
     <kafka.version>4.4.0</kafka.version>
-    <logback.version>1.5.38</logback.version>
-    <mariadb.version>3.5.11</mariadb.version>
+    <logback.version>1.6.10</logback.version>
+    <mariadb.version>4.0.0</mariadb.version>
     <mima.version>2.4.48</mima.version>
-    <nats.version>2.24.1</nats.version>
-    <netty.version>4.1.138.Final</netty.version>
+    <nats.version>2.27.0</nats.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <rabbitmq.version>5.26.0</rabbitmq.version>
+    <rabbitmq.version>5.39.0</rabbitmq.version>
     <brotli.version>0.1.2</brotli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <jna.version>5.19.1</jna.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <uplot.version>1.6.30</uplot.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <!-- Systems under test: docs/found and the mutants hold for these versions. -->
     <zookeeper.version>3.9.7</zookeeper.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <microraft.version>0.9</microraft.version>
     <sofa-jraft.version>1.4.1</sofa-jraft.version>
     <ratis.version>3.3.0</ratis.version>
 
-    <!-- Build; the last versions of Error Prone and google-java-format that run on JDK 17 -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <forbiddenapis.version>3.9</forbiddenapis.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- Build -->
+    <errorprone.version>2.54.0</errorprone.version>
+    <forbiddenapis.version>3.11</forbiddenapis.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
-    <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
-    <maven-dependency-plugin.version>3.9.0</maven-dependency-plugin.version>
-    <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
-    <maven-jar-plugin.version>3.4.2</maven-jar-plugin.version>
+    <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
+    <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
+    <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
+    <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
     <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
-    <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
+    <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
-    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-    <maven-surefire-plugin.version>3.5.6</maven-surefire-plugin.version>
-    <spotless.version>2.46.1</spotless.version>
+    <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
+    <spotless.version>3.12.0</spotless.version>
   </properties>
 
   <dependencyManagement>
@@ -190,8 +192,10 @@
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
-        <artifactId>netty-codec-http</artifactId>
+        <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -529,6 +533,30 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${maven-enforcer-plugin.version}</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>tools</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Whoever puts a system of their own on trial reads our Javadoc in their editor. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -10,8 +10,6 @@ updates:
       plugins:
         patterns: ["org.apache.maven.plugins:*"]
     ignore:
-      # Later versions need a later JDK than 17.
-      - dependency-name: com.google.errorprone:error_prone_core
       # The CP subsystem of later versions needs a licence.
       - dependency-name: com.hazelcast:hazelcast
         versions: [">= 5.4"]

@@ -1,9 +1,9 @@
 # The command line in a container. .ci/image builds it, after `mvn package`.
-FROM debian:bookworm-slim
+FROM debian:trixie-slim
 
 # As in target-node/Dockerfile, so that both images share this layer.
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends openjdk-17-jre-headless iptables iproute2 curl \
+    && apt-get install -y --no-install-recommends openjdk-25-jre-headless iptables iproute2 curl \
     && rm -rf /var/lib/apt/lists/*
 
 COPY target/ordeal.jar /opt/ordeal/ordeal.jar

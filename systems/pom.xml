@@ -108,6 +108,34 @@
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>
         </configuration>
+        <executions>
+          <execution>
+            <!-- These classes also run on the JVM of a user's image, which may be older than ours. -->
+            <id>inside-images</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <release>17</release>
+              <includes>
+                <include>**/hazelcast/node/Promotion.java</include>
+                <include>**/kafka/FormattingStart.java</include>
+              </includes>
+              <implicit>none</implicit>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <excludes>
+                <exclude>**/hazelcast/node/Promotion.java</exclude>
+                <exclude>**/kafka/FormattingStart.java</exclude>
+              </excludes>
+              <implicit>none</implicit>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

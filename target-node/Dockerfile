@@ -1,10 +1,10 @@
 # One node of the cluster. Build in this directory, after `mvn package`: the context needs target/target-node.jar.
 # The configuration is mounted or copied to /etc/ordeal/node.json; a relative dataDirectory is below /var/lib/ordeal.
-FROM debian:bookworm-slim
+FROM debian:trixie-slim
 
 # iptables and iproute2 are for the nemesis, curl is for people.
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends openjdk-17-jre-headless iptables iproute2 curl \
+    && apt-get install -y --no-install-recommends openjdk-25-jre-headless iptables iproute2 curl \
     && rm -rf /var/lib/apt/lists/*
 
 COPY target/target-node.jar /opt/ordeal/target-node.jar

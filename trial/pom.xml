@@ -56,12 +56,6 @@
       <artifactId>dec</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Calls ptrace, to simulate programs in any language. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <optional>true</optional>
-    </dependency>
     <!-- If the program logs with Logback, a run keeps a harness.log. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -78,7 +72,7 @@
     <dependency>
       <groupId>org.immutables</groupId>
       <artifactId>value-annotations</artifactId>
-      <version>2.10.1</version>
+      <version>2.12.3</version>
       <scope>provided</scope>
       <optional>true</optional>
     </dependency>

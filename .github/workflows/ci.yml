@@ -25,15 +25,12 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          # Simulated Java programs need 25; all else runs on the last one named.
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
       - name: Allow the namespaces of local nodes
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Pull the image that tests start
-        run: docker pull debian:bookworm-slim
+      - name: Pull the images that tests start
+        run: docker pull debian:bookworm-slim && docker pull debian:trixie-slim
       - name: Install micromamba for Kubernetes from conda-forge
         run: |
           "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba

@@ -33,7 +33,7 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       # Earlier nights to compare with, and the failures to begin with. A cache cannot be changed,
       # so each night writes a new one and reads the newest.
@@ -83,9 +83,7 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
       - name: Install what only one area needs
         if: matrix.area == 'packaging' || matrix.area == 'knossos'
@@ -106,7 +104,7 @@ jobs:
           name: full-${{ strategy.job-index }}
           path: target/full
 
-  # A build runs its tests on JDK 17, and only simulations on 25.
+  # A build runs its tests on JDK 25.
   newest-jdk:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -119,7 +117,7 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - name: Ask which JDK is the newest
         id: newest
@@ -151,9 +149,7 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
       - name: Install what the test programs need
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends golang-go python3-psutil
@@ -196,9 +192,7 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
       - name: Search each version with a published bug five times
         if: ${{ !startsWith(matrix.rows, 'paxos') }}
@@ -226,7 +220,7 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - name: Bring what the shards left
         uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1

@@ -88,7 +88,7 @@
         <!-- It has nothing to format here, but 'mvn spotless:apply' fails where a project does not name it. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>2.46.1</version>
+        <version>3.12.0</version>
       </plugin>
     </plugins>
   </build>

@@ -14,7 +14,7 @@
   <description>Tests that all modules still offer what the last release offered. Not published.</description>
 
   <properties>
-    <japicmp.version>0.27.0</japicmp.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
   </properties>
@@ -52,7 +52,7 @@
         <!-- This is the last module, so the build ends with the tests that it skipped. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.1</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>skipped-tests</id>

@@ -156,7 +156,7 @@ final class ClassFiles {
   /** {@link Path#toUri} would look for the path on the real machine. */
   private static URL urlOf(String path) throws IOException {
     try {
-      return new URL("file:/" + encoded(path.replaceFirst("^/+", "")));
+      return new URI("file:/" + encoded(path.replaceFirst("^/+", ""))).toURL();
     } catch (URISyntaxException e) {
       throw new IOException(e);
     }
@@ -187,12 +187,12 @@ final class ClassFiles {
 
         if (place.jar() == null) {
           if (isWithin(place.seen(), name)) {
-            found.add(new URL(place.url() + encoded(name)));
+            found.add(new URI(place.url() + encoded(name)).toURL());
           }
         } else if (place.jar().getEntry(name) != null) {
           // The fragment chooses the file for this version of Java.
           String version = place.jar().isMultiRelease() ? "#runtime" : "";
-          found.add(new URL("jar:" + place.url() + "!/" + encoded(name) + version));
+          found.add(new URI("jar:" + place.url() + "!/" + encoded(name) + version).toURL());
         }
       }
     } catch (MalformedURLException | URISyntaxException e) {

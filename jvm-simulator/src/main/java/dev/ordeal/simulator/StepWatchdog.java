@@ -75,7 +75,7 @@ final class StepWatchdog implements AutoCloseable {
 
   /** Returns the runner's processor time, since real time says nothing on a busy machine. */
   private long workedNanos() {
-    return threads.getThreadCpuTime(loop.runner().getId());
+    return threads.getThreadCpuTime(loop.runner().threadId());
   }
 
   private void end(SimulatedThread thread, String problem) {

@@ -134,8 +134,8 @@ class LightLibraryTests {
   }
 
   @Test
-  void tracing_a_program_names_jna() throws Exception {
-    assertThat(lightly("traced", "stdio")).endsWith(ADD + asBuilt("net.java.dev.jna:jna"));
+  void tracing_a_program_needs_no_library() throws Exception {
+    assertThat(lightly("traced", "stdio")).isEqualTo("no failure");
   }
 
   /** Adds the version of a library that Ordeal is built with. */

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("systems")
 @Tag("nightly")
 class SqlTransactionsTests {
-  private static final String H2 = "com.h2database:h2:2.5.252";
+  private static final String H2 = "com.h2database:h2:2.6.260";
   private static final String FILE =
       """
     port: 9092

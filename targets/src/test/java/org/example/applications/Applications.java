@@ -112,7 +112,7 @@ final class Applications {
       sql.execute("create table stock as select 3 as items");
     }
     ClassPath libraries =
-        ClassPath.maven("com.antithesis:sdk:1.4.4", "com.h2database:h2:2.5.252")
+        ClassPath.maven("com.antithesis:sdk:1.4.4", "com.h2database:h2:2.6.260")
             .withClassesOf(Stock.class);
     Service shops =
         world.start(

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  * @param writeDelayMillis how long H2 may keep a committed write in memory; 500 by default
  */
 record H2Target(int writeDelayMillis) implements Target {
-  private static final ClassPath H2 = ClassPath.maven("com.h2database:h2:2.5.252");
+  private static final ClassPath H2 = ClassPath.maven("com.h2database:h2:2.6.260");
 
   @Override
   public Launch launch(NodeView view) {
@@ -37,7 +37,7 @@ record H2Target(int writeDelayMillis) implements Target {
 
   @Override
   public Image image() {
-    return JavaImage.of("example/h2:2.5.252", H2);
+    return JavaImage.of("example/h2:2.6.260", H2);
   }
 
   @Override

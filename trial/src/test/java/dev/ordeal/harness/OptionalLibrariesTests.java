@@ -20,7 +20,6 @@ class OptionalLibrariesTests {
     "org.testcontainers.., environment.docker.*|Environments|junit.SimulatedDocker.*|junit.ContainerOrigin",
     "org.testcontainers.shaded.., junit.SimulatedDocker.Transport",
     "com.github.dockerjava.., environment.docker.*|junit.SimulatedDocker.*|junit.ContainerOrigin",
-    "com.sun.jna.., environment.traced.*",
     "org.brotli.., recovery.calls.Answer.Brotli",
     "org.snakeyaml.., file.*"
   })

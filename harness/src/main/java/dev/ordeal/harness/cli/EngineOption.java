@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 final class EngineOption implements AutoCloseable {
   /** The versions of pom.xml, with which Knossos is tested. */
   private static final List<String> KNOSSOS_ARTIFACTS =
-      List.of("knossos:knossos:0.3.15", "org.clojure:clojure:1.12.4");
+      List.of("knossos:knossos:0.3.15", "org.clojure:clojure:1.12.8");
 
   private static final String AUTO = "auto";
   private static final String KNOSSOS = "knossos";

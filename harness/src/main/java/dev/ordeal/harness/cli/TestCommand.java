@@ -253,7 +253,7 @@ final class TestCommand implements Callable<Integer> {
     try {
       docker.check(system);
       if (isSameWithoutContainers(system)) {
-        BaseImage.require((phase, detail) -> notes.println(phase));
+        BaseImage.require(system, (phase, detail) -> notes.println(phase));
       }
       notes.println("on docker, since it is running");
       return docker;

@@ -259,7 +259,7 @@ class TargetFileCommandTests {
   @Tag("nightly")
   void a_jar_beside_the_file_is_simulated_with_a_client_over_sql() throws IOException {
     Files.copy(
-        ClassPath.maven("com.h2database:h2:2.5.252").entries().get(0), folder.resolve("h2.jar"));
+        ClassPath.maven("com.h2database:h2:2.6.260").entries().get(0), folder.resolve("h2.jar"));
 
     Result result =
         simulate(

@@ -6,9 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,14 +68,14 @@ public final class SchemaCase {
           "9223372036854775807",
           "9223372036854775808");
 
-  private final JsonSchema schema;
+  private final Schema schema;
   private final Consumer<Value> reader;
   private final SplittableRandom random;
 
   /** Takes a schema of docs/schema and the reader, which throws {@link FileException}. */
   public SchemaCase(String schema, Consumer<Value> reader, long seed) throws IOException {
     String text = Files.readString(Path.of("..", "docs", "schema", schema));
-    this.schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(text);
+    this.schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(text);
     this.reader = reader;
     this.random = new SplittableRandom(seed);
   }
@@ -85,7 +86,7 @@ public final class SchemaCase {
     for (String document : documents) {
       JsonNode json = JSON.readTree(document);
       right.add(json);
-      assertThat(schema.validate(json)).as(document).isEmpty();
+      assertThat(schema.validate(document, InputFormat.JSON)).as(document).isEmpty();
       reader.accept(Yaml.parse("right.yml", document));
     }
     int taken = 0;
@@ -108,8 +109,8 @@ public final class SchemaCase {
       refused = e.getMessage();
       assertThat(refused).startsWith("changed.yml:1:").doesNotContain("\n");
     }
-    assertThat(schema.validate(document).isEmpty())
-        .as("the schema takes %s, the reader: %s; %s", text, refused, schema.validate(document))
+    assertThat(schema.validate(text, InputFormat.JSON).isEmpty())
+        .as("the schema takes %s, the reader: %s; %s", text, refused, schema.validate(text, InputFormat.JSON))
         .isEqualTo(refused == null);
     return refused == null;
   }

@@ -75,7 +75,7 @@ class WorkerContainerTests {
   private static void needEngine() throws IOException {
     TestEngine.engine();
     Needs.root();
-    run("../.ci/engine", "trixie");
+    run("../.ci/engine", "up");
   }
 
   private UserProject project() {

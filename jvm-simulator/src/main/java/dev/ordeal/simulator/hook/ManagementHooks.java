@@ -157,7 +157,7 @@ public final class ManagementHooks {
   }
 
   private static Thread byId(long id) {
-    return Stream.of(threads(null)).filter(each -> each.getId() == id).findAny().orElse(null);
+    return Stream.of(threads(null)).filter(each -> each.threadId() == id).findAny().orElse(null);
   }
 
   private static ThreadInfo info(Thread thread, int depth) {

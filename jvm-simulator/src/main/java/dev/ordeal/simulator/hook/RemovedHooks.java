@@ -1,16 +1,9 @@
 package dev.ordeal.simulator.hook;
 
-import dev.ordeal.simulator.process.JdkInternals;
-import java.lang.invoke.MethodHandle;
 import javax.security.auth.Subject;
 
 /** Methods that programs written for JDK 11 to 21 call, but that JDK 25 rejects or has removed. */
 public final class RemovedHooks {
-  /** Looked up on first use; this class is compiled for Java 17. */
-  private static final class Later {
-    private static final MethodHandle SUBJECT = JdkInternals.method(Subject.class, "current");
-  }
-
   private RemovedHooks() {}
 
   /** Returns whether the caller is simulated, and so is spared the JDK's exception. */
@@ -28,7 +21,7 @@ public final class RemovedHooks {
 
   /** Returns the subject of {@code Subject.doAs}; null if there is none. */
   public static Subject subject() {
-    return accepts() ? (Subject) JdkInternals.call(Later.SUBJECT) : null;
+    return accepts() ? Subject.current() : null;
   }
 
   /** Does what this method of {@code sun.misc.Unsafe} did until JDK 21. */

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 final class ProcessorBudget {
   private static final long LOOK_NANOS = 200_000_000;
 
-  private final long tracer = Thread.currentThread().getId();
+  private final long tracer = Thread.currentThread().threadId();
   private final List<LinuxProcess> processes;
   private final Duration limit;
   private long lastLook;

@@ -35,7 +35,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The kernel of a program that speaks over standard input and output. It works on JDK 17, and
+ * The kernel of a program that speaks over standard input and output. It works in any JVM, and
  * leaves files, user and environment real. Time stands still while the program runs, and each
  * thread runs until it waits.
  */

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.ForeignAccess;
 import dev.ordeal.simulator.linux.ptrace.NativeAccess;
 import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
@@ -11,11 +12,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Lets platform threads take turns with the thread that has created it, since JDK 17 has no virtual
- * threads. Linux takes requests of ptrace only from that thread, so the others hand them over.
+ * Lets platform threads take turns with the thread that has created it, since an ordinary JVM does not
+ * let us schedule virtual threads. Linux takes requests of ptrace only from that thread, so the others hand them over.
  */
 public final class TracerThread implements NativeAccess, AutoCloseable {
-  private final NativeAccess linux;
+  private final NativeAccess linux = new ForeignAccess();
   private final Thread tracer = Thread.currentThread();
   final Spawner spawner;
   final SpinWatchdog watchdog;
@@ -24,11 +25,10 @@ public final class TracerThread implements NativeAccess, AutoCloseable {
   /** What the thread whose turn it is has asked for; null at the end of the turn. */
   private Runnable request;
 
-  /** Makes the calling thread a tracer. Several threads must be able to use {@code linux}. */
-  public TracerThread(NativeAccess linux) {
-    this.linux = linux;
+  /** Makes the calling thread a tracer. */
+  public TracerThread() {
     spawner = new Spawner(this, 0);
-    watchdog = SpinWatchdog.start(linux);
+    watchdog = SpinWatchdog.start(new ForeignAccess());
     spawner.confine();
   }
 

@@ -288,7 +288,7 @@ public final class ThreadLoop {
   }
 
   private void register(Thread key, SimulatedThread thread) {
-    int index = Math.toIntExact(VirtualThreads.id(key) - FIRST_THREAD_ID);
+    int index = Math.toIntExact(key.threadId() - FIRST_THREAD_ID);
     while (byId.size() <= index) {
       byId.add(null);
     }
@@ -297,7 +297,7 @@ public final class ThreadLoop {
 
   /** Returns the simulated thread behind a thread of a program; null if it has none. */
   public SimulatedThread find(Thread thread) {
-    long index = VirtualThreads.id(thread) - FIRST_THREAD_ID;
+    long index = thread.threadId() - FIRST_THREAD_ID;
     return index < 0 || index >= byId.size() ? null : byId.get((int) index);
   }
 
@@ -545,7 +545,7 @@ public final class ThreadLoop {
     List<SimulatedThread> living = new ArrayList<>();
     for (int i = 0; i < byId.size(); i++) {
       SimulatedThread thread = byId.get(i);
-      boolean once = thread != null && VirtualThreads.id(thread.virtual()) == FIRST_THREAD_ID + i;
+      boolean once = thread != null && thread.virtual().threadId() == FIRST_THREAD_ID + i;
       if (once && thread.owner() == owner && !VirtualThreads.isTerminated(thread.virtual())) {
         living.add(thread);
       }

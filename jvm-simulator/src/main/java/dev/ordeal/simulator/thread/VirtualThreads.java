@@ -10,19 +10,14 @@ import java.util.concurrent.Executor;
 /**
  * Reaches the parts of {@code java.lang.VirtualThread} that the JDK keeps to itself: a scheduler of
  * one's own, and the list of threads whose monitors came free. Written for JDK 25.
- *
- * <p>Everything is looked up by name, since this class is compiled for Java 17.
  */
 final class VirtualThreads {
   private static final Class<?> TYPE;
   private static final Constructor<?> BUILDER;
-  private static final MethodHandle SET_NAME;
-  private static final MethodHandle UNSTARTED;
   private static final MethodHandle RESUME;
   private static final MethodHandle TAKE_UNBLOCKED;
   private static final MethodHandle UNBLOCK;
   private static final MethodHandle CLEAR;
-  private static final MethodHandle ID;
   private static final MethodHandle SCHEDULER;
   private static final MethodHandle PUT_REFERENCE;
   private static final MethodHandle STATE;
@@ -48,23 +43,14 @@ final class VirtualThreads {
       MethodType onThread = MethodType.methodType(void.class, Thread.class);
 
       Class<?> builder = Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder");
-      Class<?> publicBuilder = Class.forName("java.lang.Thread$Builder$OfVirtual");
       BUILDER = builder.getDeclaredConstructor(Executor.class);
       BUILDER.setAccessible(true);
-      SET_NAME =
-          in.findVirtual(publicBuilder, "name", MethodType.methodType(publicBuilder, String.class))
-              .asType(MethodType.methodType(Object.class, Object.class, String.class));
-      UNSTARTED =
-          in.findVirtual(
-                  publicBuilder, "unstarted", MethodType.methodType(Thread.class, Runnable.class))
-              .asType(MethodType.methodType(Thread.class, Object.class, Runnable.class));
 
       RESUME = method(in, "runContinuation").asType(onThread);
       UNBLOCK = method(in, "unblock").asType(onThread);
       CLEAR =
           in.findVirtual(Thread.class, "clearReferences", MethodType.methodType(void.class))
               .asType(onThread);
-      ID = in.findVirtual(Thread.class, "threadId", MethodType.methodType(long.class));
       TAKE_UNBLOCKED =
           in.findStatic(TYPE, "takeVirtualThreadListToUnblock", MethodType.methodType(TYPE))
               .asType(MethodType.methodType(Thread.class));
@@ -128,8 +114,7 @@ final class VirtualThreads {
   /** Returns a new virtual thread that the executor schedules. */
   static Thread create(Executor scheduler, String name, Runnable body) {
     try {
-      Object builder = BUILDER.newInstance(scheduler);
-      return (Thread) UNSTARTED.invokeExact((Object) SET_NAME.invokeExact(builder, name), body);
+      return ((Thread.Builder) BUILDER.newInstance(scheduler)).name(name).unstarted(body);
     } catch (Throwable e) {
       throw failed(e);
     }
@@ -147,14 +132,6 @@ final class VirtualThreads {
   static boolean isScheduledBy(Executor scheduler, Thread thread) {
     try {
       return (Object) SCHEDULER.invokeExact(thread) == scheduler;
-    } catch (Throwable e) {
-      throw failed(e);
-    }
-  }
-
-  static long id(Thread thread) {
-    try {
-      return (long) ID.invokeExact(thread);
     } catch (Throwable e) {
       throw failed(e);
     }

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Forces files in all ways that the JDK has, or does what the first argument says. */
+@SuppressWarnings("restricted")
 public final class Disk {
   private static final ByteBuffer DATA = ByteBuffer.wrap(new byte[1]).asReadOnlyBuffer();
 

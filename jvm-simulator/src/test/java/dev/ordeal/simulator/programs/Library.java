@@ -1,10 +1,12 @@
 package dev.ordeal.simulator.programs;
 
+import java.lang.foreign.SymbolLookup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** Loads a native library that all hosts share, and looks for one of its functions. */
+@SuppressWarnings("restricted")
 public final class Library {
   private Library() {}
 
@@ -23,16 +25,10 @@ public final class Library {
     }
     System.load(library.toString());
     System.load(library.toString());
-    // This class is compiled for Java 17, which cannot look for functions.
-    Class<?> type = Class.forName("java.lang.foreign.SymbolLookup");
-    Object functions = type.getMethod("loaderLookup").invoke(null);
-    Object function =
-        type.getMethod("find", String.class)
-            .invoke(
-                functions,
+    Optional<?> function = SymbolLookup.loaderLookup().find(
                 arguments.length > 1
                     ? "Java_com_sun_security_auth_module_UnixSystem_getUnixInfo"
                     : "Java_java_util_prefs_FileSystemPreferences_chmod");
-    System.out.println("found " + ((Optional<?>) function).isPresent());
+    System.out.println("found " + function.isPresent());
   }
 }

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Asks about its machine. The first argument says what. */
+@SuppressWarnings("restricted")
 public final class Machine {
   private Machine() {}
 

@@ -160,12 +160,10 @@ public final class Sockets {
             System.out.println(e.getMessage());
           }
         };
-    // This class is compiled for Java 17, which has no virtual threads.
-    Object thread =
-        Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, accept);
+    Thread thread = Thread.startVirtualThread(accept);
     Thread.sleep(100);
-    ((Thread) thread).interrupt();
-    ((Thread) thread).join();
+    thread.interrupt();
+    thread.join();
   }
 
   /** Sends the end of a request after a while, and waits for an answer. */

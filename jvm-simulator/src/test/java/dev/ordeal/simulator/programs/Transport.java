@@ -3,6 +3,7 @@ package dev.ordeal.simulator.programs;
 import java.util.List;
 
 /** Looks for a native network library in all ways, as Netty does before it takes java.nio. */
+@SuppressWarnings("restricted")
 public final class Transport {
   private static final String NAME = "netty_transport_native_epoll_x86_64";
   private static final String FILE = "/nowhere/lib" + NAME + ".so";

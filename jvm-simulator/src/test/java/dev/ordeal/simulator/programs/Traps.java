@@ -240,7 +240,7 @@ public final class Traps {
     System.out.println(RandomGenerator.getDefault().nextInt());
     System.out.println(Files.createTempFile("a", "b").getFileName());
     System.out.println(Set.of("a", "b", "c", "d", "e"));
-    System.out.println(Thread.currentThread().getId() + " " + new Object().hashCode());
+    System.out.println(Thread.currentThread().threadId() + " " + new Object().hashCode());
   }
 
   private static void exit() throws InterruptedException {
@@ -250,11 +250,6 @@ public final class Traps {
   }
 
   private static void virtualThread() throws Exception {
-    // This class is compiled for Java 17, which has none.
-    Object thread =
-        Thread.class
-            .getMethod("startVirtualThread", Runnable.class)
-            .invoke(null, (Runnable) () -> System.out.println("runs"));
-    ((Thread) thread).join();
+    Thread.startVirtualThread(() -> System.out.println("runs")).join();
   }
 }

@@ -3,7 +3,7 @@ package dev.ordeal.simulator.programs;
 import com.sun.net.httpserver.HttpServer;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.net.URL;
+import java.net.URI;
 
 /** A web server that prints who asks, and its client: the arguments are a verb and a host. */
 public final class Web {
@@ -23,7 +23,7 @@ public final class Web {
           });
       server.start();
     } else {
-      try (InputStream answer = new URL("http://" + arguments[1] + "/").openStream()) {
+      try (InputStream answer = URI.create("http://" + arguments[1] + "/").toURL().openStream()) {
         answer.readAllBytes();
       }
       Thread.sleep(60_000);

@@ -1,7 +1,7 @@
 package dev.ordeal.testing;
 
 /**
- * What a test may need beyond Linux, JDK 17 and Maven. Tests ask through {@link Needs}, and {@code
+ * What a test may need beyond Linux, a JDK and Maven. Tests ask through {@link Needs}, and {@code
  * ORDEAL_ALLOWED_SKIPS} lists these names.
  */
 public enum Prerequisite {

@@ -125,7 +125,7 @@ public record GaleraTarget(Settings settings)
 
   @Override
   public Optional<String> refusal(String workload) {
-    return new Library("org.mariadb.jdbc:mariadb-java-client:3.5.11", "org.mariadb.jdbc.Driver")
+    return new Library("org.mariadb.jdbc:mariadb-java-client:4.0.0", "org.mariadb.jdbc.Driver")
         .missing("target " + name());
   }
 

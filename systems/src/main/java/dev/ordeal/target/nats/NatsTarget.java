@@ -106,7 +106,7 @@ public record NatsTarget(Settings settings)
 
   @Override
   public Optional<String> refusal(String workload) {
-    return new Library("io.nats:jnats:2.24.1", "io.nats.client.Nats").missing("target " + name());
+    return new Library("io.nats:jnats:2.27.0", "io.nats.client.Nats").missing("target " + name());
   }
 
   @Override

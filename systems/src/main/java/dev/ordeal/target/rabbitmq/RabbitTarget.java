@@ -95,7 +95,7 @@ public record RabbitTarget(Settings settings) implements InstalledTarget, Joinin
 
   @Override
   public Optional<String> refusal(String workload) {
-    return new Library("com.rabbitmq:amqp-client:5.26.0", "com.rabbitmq.client.Channel")
+    return new Library("com.rabbitmq:amqp-client:5.39.0", "com.rabbitmq.client.Channel")
         .missing("target " + name());
   }
 

@@ -52,8 +52,8 @@ class RabbitClientTests {
         .writeTo(out);
     long published = 0;
     while (true) {
-      Frame frame = Frame.readFrom(in, Integer.MAX_VALUE);
-      if (frame.type != AMQP.FRAME_METHOD) {
+      Frame frame = Frame.readFrom(in, () -> Integer.MAX_VALUE);
+      if (frame.getType() != AMQP.FRAME_METHOD) {
         continue;
       }
       Method method = AMQImpl.readMethodFrom(frame.getInputStream());

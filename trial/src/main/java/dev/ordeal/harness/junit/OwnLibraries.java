@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 final class OwnLibraries extends URLClassLoader {
   static final List<String> ARTIFACTS =
       List.of(
-          "com.fasterxml.jackson.core:jackson-databind:2.22.4",
-          "com.fasterxml.jackson.core:jackson-core:2.22.4",
-          "com.fasterxml.jackson.core:jackson-annotations:2.22",
-          "de.siegmar:fastcsv:4.4.0",
+          "com.fasterxml.jackson.core:jackson-databind:2.23.1",
+          "com.fasterxml.jackson.core:jackson-core:2.23.1",
+          "com.fasterxml.jackson.core:jackson-annotations:2.23",
+          "de.siegmar:fastcsv:4.4.1",
           "gg.jte:jte-runtime:3.2.5",
           "org.hdrhistogram:HdrHistogram:2.2.2");
 

@@ -19,11 +19,11 @@ public final class JavaImage {
   /** Begins as the Dockerfile of target-node does, so that the engine builds these layers once. */
   private static final String DOCKERFILE =
       """
-      FROM debian:bookworm-slim
+      FROM debian:trixie-slim
 
       # iptables and iproute2 are for the nemesis, curl is for people.
       RUN apt-get update \\
-          && apt-get install -y --no-install-recommends openjdk-17-jre-headless iptables iproute2 curl \\
+          && apt-get install -y --no-install-recommends openjdk-25-jre-headless iptables iproute2 curl \\
           && rm -rf /var/lib/apt/lists/*
 
       """;

@@ -30,8 +30,8 @@ final class NodeJar {
   static final List<String> LIBRARIES =
       List.of(
           "org.slf4j:slf4j-api:2.0.20",
-          "ch.qos.logback:logback-classic:1.5.38",
-          "io.netty:netty-codec-http:4.1.138.Final",
+          "ch.qos.logback:logback-classic:1.6.10",
+          "io.netty:netty-codec-http:4.2.22.Final",
           "io.prometheus:prometheus-metrics-core:1.10.0",
           "io.prometheus:prometheus-metrics-exposition-textformats:1.10.0");
 

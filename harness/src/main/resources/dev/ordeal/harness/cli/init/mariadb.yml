@@ -1,6 +1,6 @@
 # The statements of a store of registers. ${key}, ${value} and ${expected} are bound as parameters.
 sql:
-  driver: org.mariadb.jdbc:mariadb-java-client:3.5.11
+  driver: org.mariadb.jdbc:mariadb-java-client:4.0.0
   url: jdbc:mariadb://${host}:${port}/?allowPublicKeyRetrieval=true
   user: root
   password: ${MYSQL_PWD:-}

@@ -1,27 +1,30 @@
 package dev.ordeal.simulator.linux.ptrace;
 
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
-import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Calls the C library through {@code java.lang.foreign}. Everything is looked up by name, since
- * this class is compiled for Java 17.
- */
+/** Calls the C library. Threads must not use one instance at the same time. */
+@SuppressWarnings("restricted")
 public final class ForeignAccess implements NativeAccess {
   private static final int ARGUMENTS = 7;
-  private static final MethodHandle SYSCALL = withErrno(function("syscall", true));
+  private static final MethodHandle SYSCALL =
+      function("syscall", Linker.Option.captureCallState("errno"));
 
-  /** Where this instance's calls leave {@code errno}, so each thread needs an instance. */
+  /** Where this instance's calls leave {@code errno}. */
   private final ByteBuffer errno =
       ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
-  private final Object errnoSegment = invoke("MemorySegment", "ofBuffer", null, errno);
+  private final MemorySegment errnoSegment = MemorySegment.ofBuffer(errno);
   private final Map<String, MethodHandle> functions = new HashMap<>();
 
   @Override
@@ -37,7 +40,7 @@ public final class ForeignAccess implements NativeAccess {
 
   @Override
   public int callFunction(String name, long... arguments) {
-    MethodHandle function = functions.computeIfAbsent(name, key -> function(key, false));
+    MethodHandle function = functions.computeIfAbsent(name, ForeignAccess::function);
     long[] all = Arrays.copyOf(arguments, ARGUMENTS);
     try {
       return (int)
@@ -49,59 +52,14 @@ public final class ForeignAccess implements NativeAccess {
 
   @Override
   public ByteBuffer view(long address, int length) {
-    Object start = invoke("MemorySegment", "ofAddress", null, address);
-    Object whole = invoke("MemorySegment", "reinterpret", start, (long) length);
-    return (ByteBuffer) invoke("MemorySegment", "asByteBuffer", whole);
+    return MemorySegment.ofAddress(address).reinterpret(length).asByteBuffer();
   }
 
-  private static MethodHandle withErrno(MethodHandle function) {
-    return function.asType(function.type().changeParameterType(0, Object.class));
-  }
-
-  private static MethodHandle function(String name, boolean setsErrno) {
-    try {
-      Object word = type("ValueLayout").getField("JAVA_LONG").get(null);
-      Object descriptor =
-          invoke("FunctionDescriptor", "of", null, word, array("MemoryLayout", word, ARGUMENTS));
-      Object capture =
-          invoke("Linker$Option", "captureCallState", null, (Object) new String[] {"errno"});
-      Object linker = invoke("Linker", "nativeLinker", null);
-      Object symbol =
-          invoke("SymbolLookup", "findOrThrow", invoke("Linker", "defaultLookup", linker), name);
-      return (MethodHandle)
-          invoke(
-              "Linker",
-              "downcallHandle",
-              linker,
-              symbol,
-              descriptor,
-              array("Linker$Option", capture, setsErrno ? 1 : 0));
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK cannot call " + name, e);
-    }
-  }
-
-  private static Object array(String type, Object element, int length)
-      throws ClassNotFoundException {
-    Object[] array = (Object[]) Array.newInstance(type(type), length);
-    Arrays.fill(array, element);
-    return array;
-  }
-
-  private static Object invoke(String type, String name, Object target, Object... arguments) {
-    try {
-      for (Method method : type(type).getMethods()) {
-        if (method.getName().equals(name) && method.getParameterCount() == arguments.length) {
-          return method.invoke(target, arguments);
-        }
-      }
-      throw new NoSuchMethodException(name);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK cannot call " + type + "." + name, e);
-    }
-  }
-
-  private static Class<?> type(String name) throws ClassNotFoundException {
-    return Class.forName("java.lang.foreign." + name);
+  private static MethodHandle function(String name, Linker.Option... options) {
+    MemoryLayout[] words = new MemoryLayout[ARGUMENTS];
+    Arrays.fill(words, JAVA_LONG);
+    Linker linker = Linker.nativeLinker();
+    return linker.downcallHandle(
+        linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(JAVA_LONG, words), options);
   }
 }

@@ -3,7 +3,7 @@ package dev.ordeal.simulator.linux.ptrace;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
-/** The way to the real kernel: {@code java.lang.foreign} on JDK 25, or a library on JDK 17. */
+/** The way to the real kernel. */
 public interface NativeAccess {
   /** Makes a system call; returns its result, or the negated error number. */
   long call(Sys call, long a, long b, long c, long d, long e, long f);

@@ -14,7 +14,7 @@ import java.util.Optional;
  * loaded apart from the version that a system under test may have.
  */
 final class Zstd extends FilterInputStream {
-  private static final String LIBRARY = "com.github.luben:zstd-jni:1.5.7-9";
+  private static final String LIBRARY = "com.github.luben:zstd-jni:1.6.0-3";
   private static Optional<ClassLoader> classes = Optional.empty();
 
   Zstd(InputStream compressed) throws IOException {

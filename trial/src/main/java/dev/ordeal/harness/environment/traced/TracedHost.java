@@ -4,10 +4,10 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.harness.environment.stdio.ProgramHost;
-import dev.ordeal.harness.target.Library;
 import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.linux.StdioKernel;
 import dev.ordeal.simulator.linux.TracerThread;
+import dev.ordeal.simulator.linux.ptrace.ForeignAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class TracedHost implements ProgramHost {
   private final TrialLoop loop;
   private final SplittableRandom seeds;
   private final Duration patience;
-  private final TracerThread tracer = new TracerThread(new JnaAccess());
+  private final TracerThread tracer = new TracerThread();
   private final Thread owner = Thread.currentThread();
   private final List<TracedProgram> programs = new CopyOnWriteArrayList<>();
   private volatile String failure;
@@ -61,14 +61,8 @@ public final class TracedHost implements ProgramHost {
           "programs can be simulated only by Linux on x86-64 or arm64, not by %s on %s; use --on local"
               .formatted(system, processor));
     }
-    Optional<String> missing =
-        new Library("net.java.dev.jna:jna:5.19.1", "com.sun.jna.Native")
-            .missing("simulating a program that speaks over standard input and output");
-    if (missing.isPresent()) {
-      throw new EnvironmentException(missing.get());
-    }
     try {
-      new JnaAccess();
+      new ForeignAccess();
     } catch (LinkageError e) {
       throw new EnvironmentException(
           "simulating a program needs native access (%s): give the JVM --enable-native-access=ALL-UNNAMED, or use --on local"

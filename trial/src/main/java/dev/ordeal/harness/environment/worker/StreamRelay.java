@@ -17,7 +17,6 @@ final class StreamRelay {
 
   private StreamRelay() {}
 
-  /** It uses buffers, since on JDK 17 a channel's input stream blocks its output stream. */
   static void start(SocketChannel socket, Process process) {
     inThread(
         () -> {

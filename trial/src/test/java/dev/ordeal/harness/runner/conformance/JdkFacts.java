@@ -142,7 +142,7 @@ final class JdkFacts {
     fact("all threads", () -> Thread.getAllStackTraces().containsKey(main));
     fact(
         "managed thread",
-        () -> ManagementFactory.getThreadMXBean().getThreadInfo(main.getId()).getThreadName());
+        () -> ManagementFactory.getThreadMXBean().getThreadInfo(main.threadId()).getThreadName());
     fact(
         "stack traces",
         () ->

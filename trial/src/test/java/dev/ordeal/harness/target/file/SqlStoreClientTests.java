@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class SqlStoreClientTests {
   private static final String API =
       """
-      driver: com.h2database:h2:2.5.252
+      driver: com.h2database:h2:2.6.260
       url: jdbc:h2:mem:${host}
       setup: ['CREATE TABLE r (k VARCHAR(30) PRIMARY KEY, v VARCHAR(30))']
       read: SELECT v FROM r WHERE k = ${key}

@@ -4,26 +4,46 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.harness.target.Target;
 
 /**
- * The image on which Ordeal builds its own, so every trial in containers needs it.
+ * The images on which Ordeal builds its own, so trials in containers need them.
  *
  * <p>This type is internal.
  */
 public final class BaseImage {
   private static final String NAME = "debian:bookworm-slim";
 
+  /** Debian 12 has no package of Java 25. */
+  private static final String FOR_JAVA = "debian:trixie-slim";
+
   private BaseImage() {}
 
-  /** Lets this machine's engine pull the image, unless it is there. */
-  public static void require(LaunchProgress progress) throws EnvironmentException {
+  /** Lets this machine's engine pull those that a target needs, unless they are there. */
+  public static void require(Target target, LaunchProgress progress) throws EnvironmentException {
+    require(NAME, progress);
+    if (runsOnJavaImage(target)) {
+      require(FOR_JAVA, progress);
+    }
+  }
+
+  private static boolean runsOnJavaImage(Target target) {
+    try {
+      return target.image().dockerfile().lines().anyMatch(("FROM " + FOR_JAVA)::equals);
+    } catch (RuntimeException e) {
+      // The trial reports why the target has no image.
+      return false;
+    }
+  }
+
+  private static void require(String name, LaunchProgress progress) throws EnvironmentException {
     DockerClient client = DockerEngine.find().client();
     try {
-      client.inspectImageCmd(NAME).exec();
+      client.inspectImageCmd(name).exec();
     } catch (NotFoundException absent) {
-      ImageFinder.pull(client, NAME, progress);
+      ImageFinder.pull(client, name, progress);
     } catch (RuntimeException e) {
-      throw new EnvironmentException("cannot look up image " + NAME + ": " + EngineError.of(e), e);
+      throw new EnvironmentException("cannot look up image " + name + ": " + EngineError.of(e), e);
     }
   }
 }
