@@ -174,10 +174,9 @@ final class ThreeNodes implements AutoCloseable {
   void writeAll(int node, String tag, int keys) throws IOException {
     String writes =
         IntStream.range(0, keys)
-            .mapToObj(
-                key ->
-                    "{\"op\": \"write\", \"key\": \"{%s}%d\", \"value\": \"%s\"}"
-                        .formatted(tag, key, VALUE))
+            .mapToObj(key ->
+                "{\"op\": \"write\", \"key\": \"{%s}%d\", \"value\": \"%s\"}"
+                    .formatted(tag, key, VALUE))
             .collect(Collectors.joining(",", "[", "]"));
     long deadline = System.nanoTime() + Duration.ofSeconds(PATIENCE_SECONDS).toNanos();
     while (true) {

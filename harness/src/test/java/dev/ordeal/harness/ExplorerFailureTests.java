@@ -20,21 +20,19 @@ class ExplorerFailureTests {
   @ValueSource(booleans = {true, false})
   void whatever_a_trial_throws_fails_the_exploration(boolean error) {
     SimulatedOnly broken =
-        new SimulatedOnly(
-            () -> {
-              if (error) {
-                throw new StackOverflowError("planted");
-              }
-              throw new IllegalStateException("planted");
-            });
+        new SimulatedOnly(() -> {
+          if (error) {
+            throw new StackOverflowError("planted");
+          }
+          throw new IllegalStateException("planted");
+        });
     Explorer.Bounds bounds = new Explorer.Bounds(1, 20, Duration.ofMinutes(1), 1, 2);
 
-    assertThatThrownBy(
-            () ->
-                Explorer.run(
-                    ExplorationSpace.of(broken, new RegisterWorkload(), Faults.BUILT_IN, "none"),
-                    bounds,
-                    progress -> {}))
+    assertThatThrownBy(() ->
+            Explorer.run(
+                ExplorationSpace.of(broken, new RegisterWorkload(), Faults.BUILT_IN, "none"),
+                bounds,
+                progress -> {}))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("the harness failed at seed ")
         .hasMessageContaining("planted");

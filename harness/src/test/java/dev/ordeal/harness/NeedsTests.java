@@ -26,10 +26,9 @@ class NeedsTests {
 
   @Test
   void skips_with_the_reason_why_a_tool_is_missing() {
-    assertThatThrownBy(
-            () ->
-                Needs.check(
-                    Prerequisite.DOCKER, IOException.class, throwing(new IOException("no engine"))))
+    assertThatThrownBy(() ->
+            Needs.check(
+                Prerequisite.DOCKER, IOException.class, throwing(new IOException("no engine"))))
         .isInstanceOf(TestAbortedException.class)
         .hasMessage("DOCKER: no engine");
   }

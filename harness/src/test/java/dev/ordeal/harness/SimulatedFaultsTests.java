@@ -114,13 +114,12 @@ class SimulatedFaultsTests {
   private static void assertExplained(String which, FaultEvidence evidence, List<String> reasons) {
     evidence
         .nodes()
-        .forEach(
-            (node, seen) ->
-                assertThat(
-                        seen.status().equals("installed")
-                            || reasons.stream().anyMatch(seen.words()::contains))
-                    .as("%s, %s: %s", which, node, seen)
-                    .isTrue());
+        .forEach((node, seen) ->
+            assertThat(
+                    seen.status().equals("installed")
+                        || reasons.stream().anyMatch(seen.words()::contains))
+                .as("%s, %s: %s", which, node, seen)
+                .isTrue());
   }
 
   /** The final reads, which go to every node, all have answers. */

@@ -52,11 +52,10 @@ class SimulatedMembersTests {
       assertThat(Availability.of(result.history()).faults())
           .as("seed %d", seed)
           .isNotEmpty()
-          .allSatisfy(
-              fault -> {
-                assertThat(fault.fault().installing().installed()).isTrue();
-                assertThat(fault.fault().healing().installed()).isTrue();
-              });
+          .allSatisfy(fault -> {
+            assertThat(fault.fault().installing().installed()).isTrue();
+            assertThat(fault.fault().healing().installed()).isTrue();
+          });
     }
   }
 

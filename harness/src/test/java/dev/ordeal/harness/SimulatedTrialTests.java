@@ -78,16 +78,14 @@ class SimulatedTrialTests {
       assertThat(availability.faults())
           .as("seed %d", seed)
           .hasSizeGreaterThanOrEqualTo(3)
-          .allSatisfy(
-              fault -> {
-                assertThat(fault.fault().healing().installed()).isTrue();
-                // A node that is dead already cannot be paused: that is said, and no defect.
-                assertThat(fault.fault().installing().nodes().values())
-                    .allMatch(
-                        seen ->
-                            seen.status().equals("installed")
-                                || seen.words().equals("no process is running"));
-              });
+          .allSatisfy(fault -> {
+            assertThat(fault.fault().healing().installed()).isTrue();
+            // A node that is dead already cannot be paused: that is said, and no defect.
+            assertThat(fault.fault().installing().nodes().values())
+                .allMatch(seen ->
+                    seen.status().equals("installed")
+                        || seen.words().equals("no process is running"));
+          });
     }
   }
 

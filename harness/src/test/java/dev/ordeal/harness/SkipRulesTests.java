@@ -133,15 +133,13 @@ class SkipRulesTests {
     Pattern test = Pattern.compile("\\n *@(\\w*Test|TestFactory)\\b");
 
     assertThat(sources.keySet())
-        .filteredOn(
-            file ->
-                !file.toString().endsWith("Tests.java") && test.matcher(sources.get(file)).find())
+        .filteredOn(file ->
+            !file.toString().endsWith("Tests.java") && test.matcher(sources.get(file)).find())
         .isNotEmpty()
-        .filteredOn(
-            file -> {
-              String name = file.getFileName().toString().replace(".java", "");
-              return sources.values().stream().filter(text -> text.contains(name)).count() < 2;
-            })
+        .filteredOn(file -> {
+          String name = file.getFileName().toString().replace(".java", "");
+          return sources.values().stream().filter(text -> text.contains(name)).count() < 2;
+        })
         .as("classes that belong to no level; end their names in Tests")
         .isEmpty();
   }

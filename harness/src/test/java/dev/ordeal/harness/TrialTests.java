@@ -85,11 +85,8 @@ class TrialTests {
     assertThat(last.operation().f()).isEqualTo("read");
     assertThat(events)
         .filteredOn(event -> event.isNemesis() && event.type() == EventType.INFO)
-        .allSatisfy(
-            event ->
-                assertThat((Map<?, ?>) event.operation().value())
-                    .extracting("evidence")
-                    .isNotNull());
+        .allSatisfy(event ->
+            assertThat((Map<?, ?>) event.operation().value()).extracting("evidence").isNotNull());
     assertThat(new LocalEnvironment().leftovers()).isEmpty();
   }
 
@@ -107,11 +104,10 @@ class TrialTests {
               ProcessHandle.current()
                   .children()
                   .filter(child -> child.info().commandLine().orElse("").contains("n2"))
-                  .forEach(
-                      child -> {
-                        killed.add(child);
-                        child.destroyForcibly();
-                      });
+                  .forEach(child -> {
+                    killed.add(child);
+                    child.destroyForcibly();
+                  });
             }
           }
         };

@@ -157,14 +157,12 @@ public class ContainerExamples {
       try (GenericContainer<?> shell = new GenericContainer<>(IMAGE)) {
         shell
             .withCommand("bash")
-            .withCreateContainerCmdModifier(
-                create ->
-                    create
-                        .withTty(true)
-                        .getHostConfig()
-                        .withCapAdd(Capability.IPC_OWNER)
-                        .withBinds(
-                            Bind.parse("kept:/data"), Bind.parse("/absent/docker.sock:/engine")))
+            .withCreateContainerCmdModifier(create ->
+                create
+                    .withTty(true)
+                    .getHostConfig()
+                    .withCapAdd(Capability.IPC_OWNER)
+                    .withBinds(Bind.parse("kept:/data"), Bind.parse("/absent/docker.sock:/engine")))
             .start();
         assertEquals(
             0,

@@ -33,14 +33,13 @@ class BackOffTests {
         "at 0s n1 write k 1\nat 3s begin 1 partition n2 deaf to n1; n1 deaf to n2\nat 213s end 1";
     try (TrialSimulator simulator = new TrialSimulator()) {
       assertThat(List.of(walk, timed))
-          .allSatisfy(
-              steps -> {
-                String text = "target follower\nworld backOff=true\nnodes 3\n" + steps;
-                Scenario scenario = ScenarioReader.read(text, registry, new SimEnvironment());
-                Verdict verdict = ScenarioTrial.run(scenario, simulator).verdict();
+          .allSatisfy(steps -> {
+            String text = "target follower\nworld backOff=true\nnodes 3\n" + steps;
+            Scenario scenario = ScenarioReader.read(text, registry, new SimEnvironment());
+            Verdict verdict = ScenarioTrial.run(scenario, simulator).verdict();
 
-                assertThat(verdict.status()).as(verdict.reason()).isEqualTo(Verdict.Status.VALID);
-              });
+            assertThat(verdict.status()).as(verdict.reason()).isEqualTo(Verdict.Status.VALID);
+          });
     }
   }
 

@@ -30,16 +30,16 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicaCheckTests {
   private static final String FILE =
       """
-    port: 7000
-    http:
-      read: {request: 'GET /read/${key}'}
-      read-local: {request: 'GET /local/%s'}
-      write: {request: 'GET /write/${key}/${value}'}
-    node:
-      peer-ports: [7001]
-      command: [java, -cp, '%s', org.example.follower.CopyingServer, '${node}', '${host}', '${port}', %d, %s]
-    %s
-    """;
+      port: 7000
+      http:
+        read: {request: 'GET /read/${key}'}
+        read-local: {request: 'GET /local/%s'}
+        write: {request: 'GET /write/${key}/${value}'}
+      node:
+        peer-ports: [7001]
+        command: [java, -cp, '%s', org.example.follower.CopyingServer, '${node}', '${host}', '${port}', %d, %s]
+      %s
+      """;
 
   @TempDir private Path folder;
 

@@ -54,12 +54,11 @@ public final class FragileTarget implements Target {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (TextConnection node = new TextConnection(view.address("echo"))) {
-            return node.ask("ready").equals("ready");
-          }
-        });
+    return Probe.ask(() -> {
+      try (TextConnection node = new TextConnection(view.address("echo"))) {
+        return node.ask("ready").equals("ready");
+      }
+    });
   }
 
   @Override

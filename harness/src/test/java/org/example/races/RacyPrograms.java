@@ -48,11 +48,10 @@ public final class RacyPrograms {
     List<FutureTask<Void>> tasks = new ArrayList<>();
     for (Work work : all) {
       FutureTask<Void> task =
-          new FutureTask<>(
-              () -> {
-                work.run();
-                return null;
-              });
+          new FutureTask<>(() -> {
+            work.run();
+            return null;
+          });
       tasks.add(task);
       new Thread(task, "worker-" + tasks.size()).start();
     }
@@ -96,37 +95,34 @@ public final class RacyPrograms {
 
   public void volatileIncrement() throws Exception {
     twice(
-        guarded(
-            () -> {
-              for (int i = 0; i < 3; i++) {
-                shared++;
-              }
-            }));
+        guarded(() -> {
+          for (int i = 0; i < 3; i++) {
+            shared++;
+          }
+        }));
     check(shared == 6, "lost an update");
   }
 
   public void atomicCheck() throws Exception {
-    twice(
-        () -> {
-          if (fixed) {
-            count.compareAndSet(0, 1);
-          } else if (count.get() < 1) {
-            count.incrementAndGet();
-          }
-        });
+    twice(() -> {
+      if (fixed) {
+        count.compareAndSet(0, 1);
+      } else if (count.get() < 1) {
+        count.incrementAndGet();
+      }
+    });
     check(count.get() == 1, "went over the limit");
   }
 
   public void concurrentMap() throws Exception {
     Map<String, Integer> sessions = new ConcurrentHashMap<>();
-    twice(
-        () -> {
-          if (fixed) {
-            sessions.computeIfAbsent("a", key -> count.incrementAndGet());
-          } else if (!sessions.containsKey("a")) {
-            sessions.put("a", count.incrementAndGet());
-          }
-        });
+    twice(() -> {
+      if (fixed) {
+        sessions.computeIfAbsent("a", key -> count.incrementAndGet());
+      } else if (!sessions.containsKey("a")) {
+        sessions.put("a", count.incrementAndGet());
+      }
+    });
     check(count.get() == 1, "made two sessions");
   }
 
@@ -144,20 +140,19 @@ public final class RacyPrograms {
   }
 
   public void earlyPublication() throws Exception {
-    twice(
-        () -> {
+    twice(() -> {
+      if (instance == null) {
+        synchronized (monitor) {
           if (instance == null) {
-            synchronized (monitor) {
-              if (instance == null) {
-                int[] fresh = new int[1];
-                instance = fixed ? null : fresh;
-                fresh[0] = 42;
-                instance = fresh;
-              }
-            }
+            int[] fresh = new int[1];
+            instance = fixed ? null : fresh;
+            fresh[0] = 42;
+            instance = fresh;
           }
-          check(instance[0] == 42, "saw half an object");
-        });
+        }
+      }
+      check(instance[0] == 42, "saw half an object");
+    });
   }
 
   public void lockOrder() throws Exception {
@@ -198,14 +193,13 @@ public final class RacyPrograms {
 
   public void lostNotify() throws Exception {
     together(
-        guarded(
-            () -> {
-              while (shared == 0) {
-                synchronized (monitor) {
-                  monitor.wait();
-                }
-              }
-            }),
+        guarded(() -> {
+          while (shared == 0) {
+            synchronized (monitor) {
+              monitor.wait();
+            }
+          }
+        }),
         () -> {
           synchronized (monitor) {
             shared = 1;
@@ -242,11 +236,10 @@ public final class RacyPrograms {
   public void arrayElements() throws Exception {
     long[] accounts = {10, 10};
     together(
-        guarded(
-            () -> {
-              accounts[0] -= 5;
-              accounts[1] += 5;
-            }),
+        guarded(() -> {
+          accounts[0] -= 5;
+          accounts[1] += 5;
+        }),
         guarded(() -> check(accounts[0] + accounts[1] == 20, "money is missing")));
   }
 
@@ -296,12 +289,11 @@ public final class RacyPrograms {
   public void executorShutdown() throws Exception {
     ExecutorService pool = Executors.newFixedThreadPool(1);
     together(
-        guarded(
-            () -> {
-              if (!pool.isShutdown()) {
-                pool.execute(() -> {});
-              }
-            }),
+        guarded(() -> {
+          if (!pool.isShutdown()) {
+            pool.execute(() -> {});
+          }
+        }),
         guarded(pool::shutdown));
   }
 

@@ -67,11 +67,10 @@ public class SeatExamples {
   void work_ends_within_its_time_out(World world) throws Exception {
     var pool = Executors.newScheduledThreadPool(2);
     var stages =
-        pool.submit(
-            () -> {
-              progress = 1;
-              return pool.schedule(() -> progress = 2, 60, TimeUnit.MILLISECONDS).get();
-            });
+        pool.submit(() -> {
+          progress = 1;
+          return pool.schedule(() -> progress = 2, 60, TimeUnit.MILLISECONDS).get();
+        });
     assertThat(stages.get(80, TimeUnit.MILLISECONDS)).isEqualTo(2);
     pool.execute(() -> progress = 3);
     Thread.sleep(20);

@@ -116,12 +116,11 @@ public final class StandbyTarget implements Target {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (TextConnection node = new TextConnection(view.address("client"))) {
-            return !node.ask("active").isEmpty();
-          }
-        });
+    return Probe.ask(() -> {
+      try (TextConnection node = new TextConnection(view.address("client"))) {
+        return !node.ask("active").isEmpty();
+      }
+    });
   }
 
   @Override

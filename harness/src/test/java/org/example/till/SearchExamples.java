@@ -119,12 +119,11 @@ public class SearchExamples {
       Runtime.getRuntime()
           .addShutdownHook(
               new Thread(
-                  new FutureTask<>(
-                      () -> {
-                        Lines.ask(arguments[0], "add draining");
-                        Thread.sleep(Long.parseLong(arguments[1]));
-                        return Lines.ask(arguments[0], "add drained");
-                      })));
+                  new FutureTask<>(() -> {
+                    Lines.ask(arguments[0], "add draining");
+                    Thread.sleep(Long.parseLong(arguments[1]));
+                    return Lines.ask(arguments[0], "add drained");
+                  })));
       Lines.ask(arguments[0], "add started");
       Ledger.main(new String[] {"0.0.0.0", "80"});
     }
@@ -160,11 +159,10 @@ public class SearchExamples {
 
     public static void main(String[] arguments) throws Exception {
       new Thread(
-              new FutureTask<>(
-                  () -> {
-                    Thread.sleep(1000);
-                    return System.out.append("hello\n");
-                  }))
+              new FutureTask<>(() -> {
+                Thread.sleep(1000);
+                return System.out.append("hello\n");
+              }))
           .start();
       Ledger.main(new String[] {"0.0.0.0", "80"});
     }

@@ -17,16 +17,16 @@ public final class VersionedFile {
     return Files.writeString(
         folder.resolve("store.yml"),
         """
-    port: 8378
-    http:
-      read: {request: 'GET /${key}', absent: 404}
-      write: {request: 'PUT /${key}', body: '${value}'}
-    node: {command: [%s, %s]}
-    upgrade: {command: [%1$s, %s], rollback: true}
-    maintenance:
-      compact: {request: POST /compact}
-      misspelt: {request: POST /compcat}
-    """
+        port: 8378
+        http:
+          read: {request: 'GET /${key}', absent: 404}
+          write: {request: 'PUT /${key}', body: '${value}'}
+        node: {command: [%s, %s]}
+        upgrade: {command: [%1$s, %s], rollback: true}
+        maintenance:
+          compact: {request: POST /compact}
+          misspelt: {request: POST /compcat}
+        """
             .formatted(command, first, next));
   }
 }

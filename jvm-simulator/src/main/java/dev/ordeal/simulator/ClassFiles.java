@@ -221,11 +221,10 @@ final class ClassFiles {
   private Optional<ClassFile> read(String className) {
     String type = className.replace('.', '/');
     return original(type)
-        .map(
-            file ->
-                mayStartContainers(type, file.place)
-                    ? new ClassFile(initialisers.rewrite(file.bytes), file.place)
-                    : file);
+        .map(file ->
+            mayStartContainers(type, file.place)
+                ? new ClassFile(initialisers.rewrite(file.bytes), file.place)
+                : file);
   }
 
   private Optional<byte[]> ofProject(String type) {
@@ -287,10 +286,8 @@ final class ClassFiles {
         .map(name -> name.substring(0, name.indexOf('/', name.indexOf('/') + 1) + 1))
         .filter(root -> !root.isEmpty())
         .distinct()
-        .anyMatch(
-            root ->
-                places.stream()
-                    .anyMatch(place -> place.jar() == null && isWithin(place.path(), root)));
+        .anyMatch(root ->
+            places.stream().anyMatch(place -> place.jar() == null && isWithin(place.path(), root)));
   }
 
   private static byte[] inFolder(Place place, String name) throws IOException {

@@ -53,13 +53,12 @@ record ContainerSetup(
                 .filter(each -> !(each instanceof Mount.OfVolume || each instanceof Mount.Lines))
                 .toList()),
         container.volumes().stream()
-            .map(
-                each ->
-                    new VolumeMount(
-                        each.path(),
-                        volumes.indexOf(each.volume()),
-                        each.volume().source(),
-                        each.readOnly()))
+            .map(each ->
+                new VolumeMount(
+                    each.path(),
+                    volumes.indexOf(each.volume()),
+                    each.volume().source(),
+                    each.readOnly()))
             .toList(),
         container.mounts().stream().filter(Mount.Lines.class::isInstance).map(Mount::path).toList(),
         files.written(),
@@ -78,20 +77,16 @@ record ContainerSetup(
     host.network().setAddress(address, prefixBits);
     host.network().names().attach(new Attachment(Map.of(), extraHosts), host::isRunning);
     Map<Integer, Volume> made = new HashMap<>();
-    volumes.forEach(
-        each ->
-            made.put(
-                each.number(),
-                each.source().map(Volume::copyOf).orElse(Volume.named(each.path()))));
+    volumes.forEach(each ->
+        made.put(
+            each.number(), each.source().map(Volume::copyOf).orElse(Volume.named(each.path()))));
     LinuxHost linux = new LinuxHost(host);
     linux.setContainer(
         container
             .with(
                 volumes.stream()
-                    .<Mount>map(
-                        each ->
-                            new Mount.OfVolume(
-                                each.path(), made.get(each.number()), each.readOnly()))
+                    .<Mount>map(each ->
+                        new Mount.OfVolume(each.path(), made.get(each.number()), each.readOnly()))
                     .toList())
             .with(lineFiles.stream().<Mount>map(path -> new Mount.Lines(path, lines)).toList()));
     for (ContainerFiles.Written file : files) {

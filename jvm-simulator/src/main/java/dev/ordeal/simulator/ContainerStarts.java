@@ -39,13 +39,12 @@ final class ContainerStarts {
   /** Returns the class of the project that declares a field. */
   Optional<String> declaring(String owner, String field) {
     return outline(owner)
-        .flatMap(
-            type ->
-                type.fields().contains(field)
-                    ? Optional.of(owner)
-                    : type.parents().stream()
-                        .flatMap(parent -> declaring(parent, field).stream())
-                        .findFirst());
+        .flatMap(type ->
+            type.fields().contains(field)
+                ? Optional.of(owner)
+                : type.parents().stream()
+                    .flatMap(parent -> declaring(parent, field).stream())
+                    .findFirst());
   }
 
   /**

@@ -80,13 +80,11 @@ final class HostedJvm {
     process.setAssertions(new Assertions(program.assertions()));
     process.confine(real);
     ProgramClasses classes =
-        Unsimulated.get(
-            () ->
-                ProgramClasses.of(
-                    host.name(),
-                    host.name()
-                        + program.classPath().stream().map(HostedProgram.Entry::seen).toList(),
-                    ClassFiles.ofContainer(program.classPath())));
+        Unsimulated.get(() ->
+            ProgramClasses.of(
+                host.name(),
+                host.name() + program.classPath().stream().map(HostedProgram.Entry::seen).toList(),
+                ClassFiles.ofContainer(program.classPath())));
     process.setProgram(classes, new JvmOptions(program.options()));
     last = Optional.of(process);
     int number = ++starts;

@@ -100,15 +100,14 @@ public record SimulatorJvm(Path java) {
         .filter(SimulatorJvm::isRightVersion)
         .findFirst()
         .map(home -> new SimulatorJvm(home.resolve("bin/java")))
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "simulating Java programs needs JDK "
-                        + VERSION
-                        + ": install it beside "
-                        + System.getProperty("java.home")
-                        + ", or name its folder in the variable "
-                        + VARIABLE));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "simulating Java programs needs JDK "
+                    + VERSION
+                    + ": install it beside "
+                    + System.getProperty("java.home")
+                    + ", or name its folder in the variable "
+                    + VARIABLE));
   }
 
   private static Set<Path> candidates() {

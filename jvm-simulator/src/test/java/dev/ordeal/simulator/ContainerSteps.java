@@ -31,9 +31,8 @@ final class ContainerSteps {
       switch (verb) {
         case "container" -> host.setContainer(container(host, words));
         case "host-java" ->
-            host.watchJava(
-                process ->
-                    host.hostJava(process, hosted(process.arguments()), why -> print(host, why)));
+            host.watchJava(process ->
+                host.hostJava(process, hosted(process.arguments()), why -> print(host, why)));
         case "root" -> host.setRoot(true);
         case "beside" -> exec(host, new Exec(shell(words)));
         case "beside-as" ->

@@ -49,11 +49,10 @@ abstract class DiskUser {
   }
 
   void attempt(Step step) {
-    note(
-        () -> {
-          step.run();
-          return "ok";
-        });
+    note(() -> {
+      step.run();
+      return "ok";
+    });
   }
 
   /** Notes what a call returns or throws. */

@@ -33,11 +33,11 @@ class LinuxDiskTests {
         Files.writeString(
             programs.resolve("lists"),
             """
-      #!/bin/sh -e
-      cd /tmp; sleep 1
-      printf '#!/bin/sh\\necho $0 $1' > b; : > c; : > a
-      chmod 700 b; ./b word; ls -U; pwd -P
-      """);
+            #!/bin/sh -e
+            cd /tmp; sleep 1
+            printf '#!/bin/sh\\necho $0 $1' > b; : > c; : > a
+            chmod 700 b; ./b word; ls -U; pwd -P
+            """);
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     List<String> steps =
         new ArrayList<>(

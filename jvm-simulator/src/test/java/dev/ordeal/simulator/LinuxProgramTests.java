@@ -133,9 +133,8 @@ class LinuxProgramTests {
                 "exec n1 sh " + script + " " + behaves,
                 "wait 1000",
                 "failed-calls n1"))
-        .anyMatch(
-            line ->
-                line.matches("the last calls that failed: .*openat \"/node/none\" with ENOENT.*"))
+        .anyMatch(line ->
+            line.matches("the last calls that failed: .*openat \"/node/none\" with ENOENT.*"))
         .contains("a possible cause: the simulation has no /proc/kallsyms");
     assertThat(Files.readString(log))
         .contains(") \"10.0.0.1:7\" = ECONNREFUSED\n", ") \"/node/none\" = ENOENT\n");
@@ -221,14 +220,12 @@ class LinuxProgramTests {
             "wait 1");
 
     assertThat(lines)
-        .anyMatch(
-            line ->
-                line.startsWith(
-                    "problem: n1: thread behaves 100 spins without a system call. It has looped for a virtual minute, in main < "))
-        .anyMatch(
-            line ->
-                line.startsWith(
-                    "problem: n2: thread behaves 100 spins without a system call. It has looped for a virtual minute, in count_forever < main < "))
+        .anyMatch(line ->
+            line.startsWith(
+                "problem: n1: thread behaves 100 spins without a system call. It has looped for a virtual minute, in main < "))
+        .anyMatch(line ->
+            line.startsWith(
+                "problem: n2: thread behaves 100 spins without a system call. It has looped for a virtual minute, in count_forever < main < "))
         .contains(
             "n4 ended with 0",
             "problem: n3: missing cannot be simulated: /missing or its interpreter does not exist");

@@ -108,10 +108,9 @@ class RefusalTests {
     Files.write(directory.resolve("Large.class"), large());
 
     assertThat(SimulatorTester.run(255, Starter.class, List.of(), directory.toString()))
-        .anyMatch(
-            line ->
-                line.startsWith("ordeal: class Large cannot be rewritten for the simulation: ")
-                    && line.contains("Method too large: Large.main"));
+        .anyMatch(line ->
+            line.startsWith("ordeal: class Large cannot be rewritten for the simulation: ")
+                && line.contains("Method too large: Large.main"));
   }
 
   @ParameterizedTest

@@ -145,24 +145,22 @@ final class Script {
   }
 
   private void watch(Host host) {
-    simulation.watch(
-        event -> {
-          if (event.host().equals(host.name())) {
-            System.out.println(inWords(event));
-          }
-          return false;
-        });
+    simulation.watch(event -> {
+      if (event.host().equals(host.name())) {
+        System.out.println(inWords(event));
+      }
+      return false;
+    });
   }
 
   private void powerOffAt(Host host, String wanted) {
-    simulation.watch(
-        event -> {
-          boolean isIt = inWords(event).equals(wanted);
-          if (isIt) {
-            simulation.execute(host::powerOff);
-          }
-          return isIt;
-        });
+    simulation.watch(event -> {
+      boolean isIt = inWords(event).equals(wanted);
+      if (isIt) {
+        simulation.execute(host::powerOff);
+      }
+      return isIt;
+    });
   }
 
   private static String inWords(ProgramEvent event) {

@@ -22,15 +22,14 @@ public record Grudge(Map<String, Set<String>> deaf) {
   /** Copies the map, in its order, without nodes that hear all others. */
   public Grudge {
     Map<String, Set<String>> copy = new LinkedHashMap<>();
-    deaf.forEach(
-        (node, senders) -> {
-          if (senders.contains(node)) {
-            throw new IllegalArgumentException(node + " cannot be cut from itself");
-          }
-          if (!senders.isEmpty()) {
-            copy.put(node, Collections.unmodifiableSet(new LinkedHashSet<>(senders)));
-          }
-        });
+    deaf.forEach((node, senders) -> {
+      if (senders.contains(node)) {
+        throw new IllegalArgumentException(node + " cannot be cut from itself");
+      }
+      if (!senders.isEmpty()) {
+        copy.put(node, Collections.unmodifiableSet(new LinkedHashSet<>(senders)));
+      }
+    });
     deaf = Collections.unmodifiableMap(copy);
   }
 

@@ -36,12 +36,11 @@ public final class HealedCore implements Cluster {
         .cut(heal.grudge(nodes()))
         .thenCompose(links -> taken(seen, links, cluster::kill, heal.of(Fate.DEAD)))
         .thenCompose(ended -> taken(seen, ended, cluster::pause, heal.of(Fate.PAUSED)))
-        .thenApply(
-            stopped -> {
-              seen.putAll(stopped.effects());
-              seen.keySet().retainAll(heal.lost().keySet());
-              return new Evidence(seen);
-            });
+        .thenApply(stopped -> {
+          seen.putAll(stopped.effects());
+          seen.keySet().retainAll(heal.lost().keySet());
+          return new Evidence(seen);
+        });
   }
 
   private static CompletionStage<Evidence> taken(
@@ -62,12 +61,11 @@ public final class HealedCore implements Cluster {
     Set<String> core = new LinkedHashSet<>(asked);
     core.removeAll(heal.lost().keySet());
     CompletionStage<Evidence> done = core.isEmpty() ? nothing() : verb.apply(core);
-    return done.thenApply(
-        evidence -> {
-          Map<String, Effect> effects = new LinkedHashMap<>(evidence.effects());
-          asked.stream().filter(heal.lost()::containsKey).forEach(each -> effects.put(each, LEFT));
-          return new Evidence(effects);
-        });
+    return done.thenApply(evidence -> {
+      Map<String, Effect> effects = new LinkedHashMap<>(evidence.effects());
+      asked.stream().filter(heal.lost()::containsKey).forEach(each -> effects.put(each, LEFT));
+      return new Evidence(effects);
+    });
   }
 
   @Override

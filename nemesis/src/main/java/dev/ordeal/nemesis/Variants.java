@@ -12,11 +12,10 @@ final class Variants {
     return there.stream()
         .filter(value -> name.apply(value).equals(word))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown kind of %s '%s': there are %s"
-                        .formatted(family, word, words(there, name))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown kind of %s '%s': there are %s"
+                    .formatted(family, word, words(there, name))));
   }
 
   static <T> String words(List<T> there, Function<T, String> name) {

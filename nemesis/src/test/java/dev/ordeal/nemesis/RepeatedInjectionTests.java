@@ -46,10 +46,9 @@ class RepeatedInjectionTests {
     Map<String, Object> details = Map.of("kind", "slow", "nodes", List.of("n1"), "millis", 2_000L);
 
     assertThat(Faults.BUILT_IN.repeat("disk", "", details).details()).isEqualTo(details);
-    assertThatThrownBy(
-            () ->
-                Faults.BUILT_IN.repeat(
-                    "disk", "", Map.of("kind", "full", "nodes", List.of("n1"), "millis", 2_000)))
+    assertThatThrownBy(() ->
+            Faults.BUILT_IN.repeat(
+                "disk", "", Map.of("kind", "full", "nodes", List.of("n1"), "millis", 2_000)))
         .hasMessageEndingWith("at least 1; found 2000 for full");
   }
 

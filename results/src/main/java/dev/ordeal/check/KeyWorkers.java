@@ -55,14 +55,11 @@ final class KeyWorkers implements AutoCloseable {
     List<Future<?>> running = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       running.add(
-          threads.submit(
-              () -> {
-                for (int at = next.getAndIncrement();
-                    at < all.size();
-                    at = next.getAndIncrement()) {
-                  work.accept(all.get(at));
-                }
-              }));
+          threads.submit(() -> {
+            for (int at = next.getAndIncrement(); at < all.size(); at = next.getAndIncrement()) {
+              work.accept(all.get(at));
+            }
+          }));
     }
     try {
       for (Future<?> future : running) {

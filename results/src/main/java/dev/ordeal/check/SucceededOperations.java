@@ -79,10 +79,9 @@ public final class SucceededOperations {
    */
   public Optional<String> missing(Map<String, Integer> evidence) {
     if (damaged.isPresent()) {
-      return damaged.map(
-          event ->
-              "An operation on %s at %s could not be checked, since it met a %.200s"
-                  .formatted(event.operation().key(), event.node(), event.error()));
+      return damaged.map(event ->
+          "An operation on %s at %s could not be checked, since it met a %.200s"
+              .formatted(event.operation().key(), event.node(), event.error()));
     }
     if (succeeded.isEmpty()) {
       String most =
@@ -94,13 +93,10 @@ public final class SucceededOperations {
     }
     return evidence.entrySet().stream()
         .filter(least -> succeeded.getOrDefault(least.getKey(), 0) < least.getValue())
-        .map(
-            least ->
-                "Only %d %s succeeded, and fewer than %d prove nothing."
-                    .formatted(
-                        succeeded.getOrDefault(least.getKey(), 0),
-                        least.getKey(),
-                        least.getValue()))
+        .map(least ->
+            "Only %d %s succeeded, and fewer than %d prove nothing."
+                .formatted(
+                    succeeded.getOrDefault(least.getKey(), 0), least.getKey(), least.getValue()))
         .findFirst();
   }
 }

@@ -99,12 +99,11 @@ final class EdnOperation {
 
   /** Only for invocations: Jepsen adds much to completions that says nothing about objects. */
   private void noteUnread(Map<?, ?> map) {
-    map.forEach(
-        (field, value) -> {
-          if (value != null && field != null && !READ.contains(field)) {
-            unread.see(EdnText.of(field), false);
-          }
-        });
+    map.forEach((field, value) -> {
+      if (value != null && field != null && !READ.contains(field)) {
+        unread.see(EdnText.of(field), false);
+      }
+    });
   }
 
   /** Returns whether the last form had {@code :final? true}. */

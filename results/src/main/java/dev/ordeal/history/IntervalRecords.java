@@ -155,9 +155,8 @@ final class IntervalRecords {
     if (f instanceof Number number && number.intValue() >= 0 && number.intValue() < 3) {
       if (!numbered) {
         numbered = true;
-        notes.atEnd(
-            () ->
-                "the operations 0, 1 and 2 are read as get, put and append, as Porcupine has them");
+        notes.atEnd(() ->
+            "the operations 0, 1 and 2 are read as get, put and append, as Porcupine has them");
       }
       return KEYVALUE.get(number.intValue());
     }
@@ -215,10 +214,9 @@ final class IntervalRecords {
     }
     if (!unclear) {
       unclear = true;
-      notes.atEnd(
-          () ->
-              "operations with an error and no status are taken as of unknown outcome; \"status\":"
-                  + " \"fail\" says that one had no effect");
+      notes.atEnd(() ->
+          "operations with an error and no status are taken as of unknown outcome; \"status\":"
+              + " \"fail\" says that one had no effect");
     }
     return EventType.INFO;
   }

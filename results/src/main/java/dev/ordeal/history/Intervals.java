@@ -120,14 +120,13 @@ final class Intervals {
       }
     }
     Map<BigDecimal, Object> sure = new HashMap<>();
-    both.forEach(
-        (time, clients) -> {
-          Object client = clients.iterator().next();
-          boolean alone = clients.size() == 1;
-          if (alone && !atOnce.getOrDefault(time, Set.of()).contains(client)) {
-            sure.put(time, client);
-          }
-        });
+    both.forEach((time, clients) -> {
+      Object client = clients.iterator().next();
+      boolean alone = clients.size() == 1;
+      if (alone && !atOnce.getOrDefault(time, Set.of()).contains(client)) {
+        sure.put(time, client);
+      }
+    });
     return sure;
   }
 

@@ -90,15 +90,14 @@ final class RecordFields {
   private final List<RecordFields> inner = new ArrayList<>();
 
   RecordFields(Map<?, ?> record) {
-    record.forEach(
-        (key, value) -> {
-          String name = String.valueOf(key);
-          String plain = plain(name);
-          Field first = fields.putIfAbsent(plain, new Field(name, value, TimeName.of(plain)));
-          if (first != null && !Objects.equals(first.value, value)) {
-            first.twin = name;
-          }
-        });
+    record.forEach((key, value) -> {
+      String name = String.valueOf(key);
+      String plain = plain(name);
+      Field first = fields.putIfAbsent(plain, new Field(name, value, TimeName.of(plain)));
+      if (first != null && !Objects.equals(first.value, value)) {
+        first.twin = name;
+      }
+    });
   }
 
   static String plain(String name) {

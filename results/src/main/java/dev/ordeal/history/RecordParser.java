@@ -50,10 +50,9 @@ final class RecordParser implements EventParser {
               : "the time goes back; the order of the index is taken to be that of the events");
     }
     if (times.isUnclear()) {
-      notes.atEnd(
-          () ->
-              "nothing says which unit the times have, so only their order counts; --time-unit ms"
-                  + " would say it");
+      notes.atEnd(() ->
+          "nothing says which unit the times have, so only their order counts; --time-unit ms"
+              + " would say it");
     }
   }
 

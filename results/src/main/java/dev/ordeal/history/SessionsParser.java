@@ -140,26 +140,23 @@ final class SessionsParser implements EventParser {
 
   private void addAll(Map<Place, Steps> transactions) {
     Set<Integer> begun = new HashSet<>();
-    transactions.forEach(
-        (place, steps) -> {
-          boolean first = begun.add(place.session());
-          // Some files write the initial state out, as a transaction before all others of a
-          // session.
-          boolean initial =
-              beginsWithZero
-                  && first
-                  && steps.all().stream()
-                      .allMatch(step -> step.get(0).equals("w") && isOfZero(step));
-          if (!initial) {
-            add(place.session(), steps);
-          }
-        });
+    transactions.forEach((place, steps) -> {
+      boolean first = begun.add(place.session());
+      // Some files write the initial state out, as a transaction before all others of a
+      // session.
+      boolean initial =
+          beginsWithZero
+              && first
+              && steps.all().stream().allMatch(step -> step.get(0).equals("w") && isOfZero(step));
+      if (!initial) {
+        add(place.session(), steps);
+      }
+    });
     // Nothing says which aborted writes belong together, and it makes no difference.
-    aborted.forEach(
-        (write, begin) -> {
-          add(0, EventType.INVOKE, List.of(write), begin);
-          add(0, EventType.FAIL, List.of(write), begin);
-        });
+    aborted.forEach((write, begin) -> {
+      add(0, EventType.INVOKE, List.of(write), begin);
+      add(0, EventType.FAIL, List.of(write), begin);
+    });
   }
 
   private void add(int session, Steps steps) {

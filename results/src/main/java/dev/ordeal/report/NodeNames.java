@@ -53,13 +53,12 @@ public record NodeNames(Map<String, String> byNode) {
   /** Names the nodes in a sentence, except where it introduces one, as in "n3 is worker". */
   public String in(String words) {
     return NODE.matcher(words)
-        .replaceAll(
-            node -> {
-              String name = of(node.group());
-              return words.startsWith(" is " + name, node.end())
-                  ? node.group()
-                  : Matcher.quoteReplacement(name);
-            });
+        .replaceAll(node -> {
+          String name = of(node.group());
+          return words.startsWith(" is " + name, node.end())
+              ? node.group()
+              : Matcher.quoteReplacement(name);
+        });
   }
 
   /** Names the nodes in the sentences of a verdict. */

@@ -82,12 +82,11 @@ public record RunConfiguration(Map<String, String> facts, String command, List<S
     Map<String, String> facts = new LinkedHashMap<>();
     trial
         .properties()
-        .forEach(
-            field -> {
-              if (!LEFT_OUT.contains(field.getKey())) {
-                flatten(field.getKey(), field.getValue(), facts);
-              }
-            });
+        .forEach(field -> {
+          if (!LEFT_OUT.contains(field.getKey())) {
+            flatten(field.getKey(), field.getValue(), facts);
+          }
+        });
     if (isOfStack(trial)) {
       facts.keySet().removeIf(label -> OF_CLIENTS.contains(label) || label.startsWith("Node"));
     }

@@ -206,9 +206,8 @@ class LinearizabilityLimitTests {
           }
         };
 
-    assertThatThrownBy(
-            () ->
-                new Linearizability(liar).check(new Story().write(1, 1).history(), Budget.DEFAULT))
+    assertThatThrownBy(() ->
+            new Linearizability(liar).check(new Story().write(1, 1).history(), Budget.DEFAULT))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("says that Action[f=write")
         .hasMessageEndingWith("changes no state, but it changes 0 to 1");

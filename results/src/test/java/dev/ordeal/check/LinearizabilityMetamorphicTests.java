@@ -56,19 +56,16 @@ class LinearizabilityMetamorphicTests {
 
   @Test
   void keeps_the_verdict_when_keys_are_renamed() {
-    keepsVerdict(
-        e -> {
-          Operation old = e.operation();
-          return with(
-              e, e.process(), new Operation(old.f(), "x" + old.key(), old.value()), e.time());
-        });
+    keepsVerdict(e -> {
+      Operation old = e.operation();
+      return with(e, e.process(), new Operation(old.f(), "x" + old.key(), old.value()), e.time());
+    });
   }
 
   @Test
   void keeps_the_verdict_when_values_are_renamed() {
-    keepsVerdict(
-        e ->
-            with(e, e.process(), e.operation().withValue(rename(e.operation().value())), e.time()));
+    keepsVerdict(e ->
+        with(e, e.process(), e.operation().withValue(rename(e.operation().value())), e.time()));
   }
 
   private static Object rename(Object value) {
@@ -126,68 +123,65 @@ class LinearizabilityMetamorphicTests {
 
   @Test
   void stays_valid_when_the_end_is_cut_off() {
-    staysValid(
-        (history, random) ->
-            new History(history.events().subList(0, random.nextInt(history.events().size()))));
+    staysValid((history, random) ->
+        new History(history.events().subList(0, random.nextInt(history.events().size()))));
   }
 
   @Test
   void stays_valid_when_an_outcome_becomes_unknown() {
-    staysValid(
-        (history, random) -> {
-          List<Event> events = new ArrayList<>(history.events());
-          int place = random.nextInt(events.size());
-          Event event = events.get(place);
-          if (event.type() == EventType.OK) {
-            events.set(place, at(place, event, EventType.INFO));
-            for (int i = place + 1; i < events.size(); i++) {
-              Event later = events.get(i);
-              if (later.process() == event.process()) {
-                events.set(i, with(later, 90_000, later.operation(), later.time()));
-              }
-            }
+    staysValid((history, random) -> {
+      List<Event> events = new ArrayList<>(history.events());
+      int place = random.nextInt(events.size());
+      Event event = events.get(place);
+      if (event.type() == EventType.OK) {
+        events.set(place, at(place, event, EventType.INFO));
+        for (int i = place + 1; i < events.size(); i++) {
+          Event later = events.get(i);
+          if (later.process() == event.process()) {
+            events.set(i, with(later, 90_000, later.operation(), later.time()));
           }
-          return new History(events);
-        });
+        }
+      }
+      return new History(events);
+    });
   }
 
   /** An operation that runs for longer can still take effect at the same moment. */
   @Test
   void stays_valid_when_intervals_grow() {
-    staysValid(
-        (history, random) -> {
-          List<Event> events = new ArrayList<>(history.events());
-          for (int swaps = 0; swaps < 200; swaps++) {
-            int i = random.nextInt(events.size() - 1);
-            Event first = events.get(i);
-            Event second = events.get(i + 1);
-            if (first.type() != EventType.INVOKE
-                && first.process() != second.process()
-                && second.type() == EventType.INVOKE) {
-              events.set(
+    staysValid((history, random) -> {
+      List<Event> events = new ArrayList<>(history.events());
+      for (int swaps = 0; swaps < 200; swaps++) {
+        int i = random.nextInt(events.size() - 1);
+        Event first = events.get(i);
+        Event second = events.get(i + 1);
+        if (first.type() != EventType.INVOKE
+            && first.process() != second.process()
+            && second.type() == EventType.INVOKE) {
+          events.set(
+              i,
+              new Event(
                   i,
-                  new Event(
-                      i,
-                      first.time(),
-                      second.process(),
-                      second.type(),
-                      second.operation(),
-                      null,
-                      null));
-              events.set(
+                  first.time(),
+                  second.process(),
+                  second.type(),
+                  second.operation(),
+                  null,
+                  null));
+          events.set(
+              i + 1,
+              new Event(
                   i + 1,
-                  new Event(
-                      i + 1,
-                      first.time(),
-                      first.process(),
-                      first.type(),
-                      first.operation(),
-                      null,
-                      null));
-            }
-          }
-          return sameTimes(events);
-        });
+                  first.time(),
+                  first.process(),
+                  first.type(),
+                  first.operation(),
+                  null,
+                  null));
+        }
+      }
+      return sameTimes(events);
+    });
   }
 
   private static History sameTimes(List<Event> events) {
@@ -197,23 +191,21 @@ class LinearizabilityMetamorphicTests {
   /** At the end of the history, a read of the last value in the order is always valid. */
   @Test
   void stays_valid_with_a_read_that_the_witness_allows() {
-    staysValid(
-        (history, random) -> {
-          Verdict.Valid valid =
-              (Verdict.Valid) new Linearizability(new CasRegister()).check(history, Budget.DEFAULT);
-          Witness witness = valid.witnesses().get(0);
-          Object value = null;
-          for (var call : witness.order()) {
-            value = Oracle.after(call, value);
-          }
-          List<Event> events = new ArrayList<>(history.events());
-          long time = events.get(events.size() - 1).time();
-          Operation read = new Operation("read", witness.key(), null);
-          events.add(new Event(events.size(), time, 80_000, EventType.INVOKE, read, null, null));
-          events.add(
-              new Event(
-                  events.size(), time, 80_000, EventType.OK, read.withValue(value), null, null));
-          return new History(events);
-        });
+    staysValid((history, random) -> {
+      Verdict.Valid valid =
+          (Verdict.Valid) new Linearizability(new CasRegister()).check(history, Budget.DEFAULT);
+      Witness witness = valid.witnesses().get(0);
+      Object value = null;
+      for (var call : witness.order()) {
+        value = Oracle.after(call, value);
+      }
+      List<Event> events = new ArrayList<>(history.events());
+      long time = events.get(events.size() - 1).time();
+      Operation read = new Operation("read", witness.key(), null);
+      events.add(new Event(events.size(), time, 80_000, EventType.INVOKE, read, null, null));
+      events.add(
+          new Event(events.size(), time, 80_000, EventType.OK, read.withValue(value), null, null));
+      return new History(events);
+    });
   }
 }

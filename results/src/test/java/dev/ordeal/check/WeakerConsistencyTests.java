@@ -241,11 +241,10 @@ class WeakerConsistencyTests {
       long begin = next.callTime() - (next.operation().f().equals("read") ? shift : 0);
       boolean first =
           left.stream()
-              .noneMatch(
-                  other ->
-                      !other.equals(next)
-                          && other.outcome() == Call.Outcome.OK
-                          && other.returnTime() < begin);
+              .noneMatch(other ->
+                  !other.equals(next)
+                      && other.outcome() == Call.Outcome.OK
+                      && other.returnTime() < begin);
       if (first) {
         for (Object after : PlainObject.after("register", state, next)) {
           List<Call> rest = new ArrayList<>(left);

@@ -61,11 +61,10 @@ class AvailabilityTests {
     assertThat(counts(fault.before()))
         .as(where)
         .isEqualTo(
-            slow.count(
-                call ->
-                    call.callTime() >= strike.begin() - MARGIN
-                        && call.callTime() < strike.begin()
-                        && slow.outside(call.callTime())));
+            slow.count(call ->
+                call.callTime() >= strike.begin() - MARGIN
+                    && call.callTime() < strike.begin()
+                    && slow.outside(call.callTime())));
     assertThat(fault.before().nanos())
         .as(where)
         .isEqualTo(slow.nanosOutside(Math.max(0, strike.begin() - MARGIN), strike.begin()));
@@ -76,12 +75,11 @@ class AvailabilityTests {
     assertThat(counts(fault.after()))
         .as(where)
         .isEqualTo(
-            slow.count(
-                call ->
-                    strike.healed()
-                        && call.callTime() > strike.end()
-                        && call.callTime() <= strike.end() + MARGIN
-                        && slow.outside(call.callTime())));
+            slow.count(call ->
+                strike.healed()
+                    && call.callTime() > strike.end()
+                    && call.callTime() <= strike.end() + MARGIN
+                    && slow.outside(call.callTime())));
     assertThat(fault.firstOkAfterBeginNanos()).as(where).isEqualTo(slow.firstOk(strike.begin()));
     assertThat(fault.firstOkAfterHealNanos())
         .as(where)

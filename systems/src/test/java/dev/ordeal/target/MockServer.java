@@ -22,15 +22,14 @@ public final class MockServer implements AutoCloseable {
 
   private void acceptNext(Conversation conversation) {
     Thread thread =
-        new Thread(
-            () -> {
-              try (Socket client = listener.accept()) {
-                acceptNext(conversation);
-                conversation.hold(client);
-              } catch (IOException e) {
-                // The connection or the test is over.
-              }
-            });
+        new Thread(() -> {
+          try (Socket client = listener.accept()) {
+            acceptNext(conversation);
+            conversation.hold(client);
+          } catch (IOException e) {
+            // The connection or the test is over.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -35,17 +35,17 @@ class ActionsTests {
   /** etcd with a command that says yes, and changes no members. */
   private static final String NO_CHANGE =
       """
-    built-in: etcd
-    node:
-      peer-ports: [2380]
-      command: [etcd, '--name=${node}', '--data-dir=${data}/etcd', '--initial-cluster=${nodes:%=http://%:2380}',
-        '--listen-client-urls=http://${host}:${port}', '--advertise-client-urls=http://${host}:${port}',
-        '--listen-peer-urls=http://${host}:2380', '--initial-advertise-peer-urls=http://${node}:2380']
-    members:
-      change: {command: [test, -n, '${members}']}
-      join: [--initial-cluster-state=existing]
-      start-first: false
-    """;
+      built-in: etcd
+      node:
+        peer-ports: [2380]
+        command: [etcd, '--name=${node}', '--data-dir=${data}/etcd', '--initial-cluster=${nodes:%=http://%:2380}',
+          '--listen-client-urls=http://${host}:${port}', '--advertise-client-urls=http://${host}:${port}',
+          '--listen-peer-urls=http://${host}:2380', '--initial-advertise-peer-urls=http://${node}:2380']
+      members:
+        change: {command: [test, -n, '${members}']}
+        join: [--initial-cluster-state=existing]
+        start-first: false
+      """;
 
   private static SimulatedTrial run(String target, String steps) throws Exception {
     String text = "target " + target + "\nnodes 3\nseed 1\nwrite n1\n" + steps.replace(", ", "\n");
@@ -78,17 +78,17 @@ class ActionsTests {
       delimiter = '|',
       textBlock =
           """
-    3.9.7  | 3.8.4  | upgrade  | must be a later release
-    3.9.7  | newest | upgrade  | must be a later release
-    3.4.12 | 3.9.7  | upgrade  | upgrade to 3.5 first
-    3.6.3  | 3.9.7  | upgrade  | upgrade to 3.8 first
-    3.8.4  | 3.9.7  | rollback | no way back
-    3.9.7  | none   | upgrade  | set upgrade-to
-    3.9.7  | none   | members  | set reconfig=true
-    3.4.12 | none   | members  | no way to change them
-    3.9.7  | none   | compact  | lacks the action 'compact'
-    3.9.7  | none   | snapshot | set admin=true for monitor, snapshot
-    """)
+          3.9.7  | 3.8.4  | upgrade  | must be a later release
+          3.9.7  | newest | upgrade  | must be a later release
+          3.4.12 | 3.9.7  | upgrade  | upgrade to 3.5 first
+          3.6.3  | 3.9.7  | upgrade  | upgrade to 3.8 first
+          3.8.4  | 3.9.7  | rollback | no way back
+          3.9.7  | none   | upgrade  | set upgrade-to
+          3.9.7  | none   | members  | set reconfig=true
+          3.4.12 | none   | members  | no way to change them
+          3.9.7  | none   | compact  | lacks the action 'compact'
+          3.9.7  | none   | snapshot | set admin=true for monitor, snapshot
+          """)
   void zookeeper_refuses_what_it_does_not_support(
       String from, String to, String action, String why) {
     Target target =
@@ -204,15 +204,15 @@ class ActionsTests {
       delimiter = '|',
       textBlock =
           """
-    zookeeper version="3.9.4" upgrade-to="3.9.7" reconfig=true | upgrade n1, write n1, upgrade n2, write n2, rollback n2
-    etcd         | maintain compact n1, maintain defragment n2, maintain transfer-leadership n1
-    microraft    | maintain snapshot n1, maintain transfer-leadership n2
-    ratis version="3.2.1" upgrade-to="3.3.0" | maintain snapshot n1, maintain transfer-leadership n2, upgrade n3
-    microraft version="0.7" upgrade-to="0.9" catch-up=true | upgrade n1, write n1, upgrade n2
-    zookeeper version="3.8.4" upgrade-to="3.9.7" reconfig=true observe-first=true admin=true | replace n1, upgrade n1, write n1, maintain monitor n1
-    sofa-jraft version="1.4.0" upgrade-to="1.4.1" | maintain snapshot n1, maintain transfer-leadership n2, upgrade n3
-    jgroups-raft version="1.1.3.Final" upgrade-to="1.1.4.Final" | maintain snapshot n1, upgrade n1, write n1, upgrade n2, write n2, rollback n2
-    """)
+          zookeeper version="3.9.4" upgrade-to="3.9.7" reconfig=true | upgrade n1, write n1, upgrade n2, write n2, rollback n2
+          etcd         | maintain compact n1, maintain defragment n2, maintain transfer-leadership n1
+          microraft    | maintain snapshot n1, maintain transfer-leadership n2
+          ratis version="3.2.1" upgrade-to="3.3.0" | maintain snapshot n1, maintain transfer-leadership n2, upgrade n3
+          microraft version="0.7" upgrade-to="0.9" catch-up=true | upgrade n1, write n1, upgrade n2
+          zookeeper version="3.8.4" upgrade-to="3.9.7" reconfig=true observe-first=true admin=true | replace n1, upgrade n1, write n1, maintain monitor n1
+          sofa-jraft version="1.4.0" upgrade-to="1.4.1" | maintain snapshot n1, maintain transfer-leadership n2, upgrade n3
+          jgroups-raft version="1.1.3.Final" upgrade-to="1.1.4.Final" | maintain snapshot n1, upgrade n1, write n1, upgrade n2, write n2, rollback n2
+          """)
   void the_data_outlives_all_first_members(String target, String steps) throws Exception {
     SimulatedTrial run = run(target, steps + ", write n2, replace n1 n2 n3, kill n1, write n2 n3");
 
@@ -239,14 +239,14 @@ class ActionsTests {
       delimiter = '|',
       textBlock =
           """
-    redis    | workload set, maintain snapshot n1, maintain rewrite-log n1
-    postgres | maintain checkpoint n2, maintain vacuum n1
-    nats     | maintain step-down n1
-    zookeeper admin=true | maintain monitor n1, maintain snapshot n2, maintain snapshot n2, kill n2
-    zookeeper admin=true version="3.4.11" | maintain monitor n1
-    zookeeper admin=true version="3.10.0" | maintain snapshot n1
-    kafka    | workload set, maintain elect-preferred n1
-    """)
+          redis    | workload set, maintain snapshot n1, maintain rewrite-log n1
+          postgres | maintain checkpoint n2, maintain vacuum n1
+          nats     | maintain step-down n1
+          zookeeper admin=true | maintain monitor n1, maintain snapshot n2, maintain snapshot n2, kill n2
+          zookeeper admin=true version="3.4.11" | maintain monitor n1
+          zookeeper admin=true version="3.10.0" | maintain snapshot n1
+          kafka    | workload set, maintain elect-preferred n1
+          """)
   void the_tasks_of_other_systems_succeed(String target, String steps) throws Exception {
     SimulatedTrial run = run(target, steps + ", write n1");
 

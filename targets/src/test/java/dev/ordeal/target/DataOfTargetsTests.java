@@ -71,16 +71,16 @@ class DataOfTargetsTests {
     List<Call> calls =
         valid(
             """
-        target %s
-        workload register deletes=true value-bytes=100000
-        nodes %d
-        write n1: gone 1
-        delete n1: gone
-        delete n1: never
-        write n1: empty ""
-        write n1: long 1:100000B
-        %s n1
-        """
+            target %s
+            workload register deletes=true value-bytes=100000
+            nodes %d
+            write n1: gone 1
+            delete n1: gone
+            delete n1: never
+            write n1: empty ""
+            write n1: long 1:100000B
+            %s n1
+            """
                 .formatted(target, nodes, target.startsWith("nats") ? "restart" : "kill"));
 
     assertThat(calls)
@@ -112,11 +112,10 @@ class DataOfTargetsTests {
             .max()
             .orElseThrow();
     assertThat(calls)
-        .anyMatch(
-            call ->
-                call.node().equals("n1")
-                    && call.result() instanceof Map<?, ?> watched
-                    && watched.get("up-to").equals(last));
+        .anyMatch(call ->
+            call.node().equals("n1")
+                && call.result() instanceof Map<?, ?> watched
+                && watched.get("up-to").equals(last));
   }
 
   @ParameterizedTest

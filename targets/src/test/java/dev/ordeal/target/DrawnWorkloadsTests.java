@@ -114,12 +114,11 @@ class DrawnWorkloadsTests {
     assertThat(walks(space))
         .filteredOn(hasIt)
         .isNotEmpty()
-        .allSatisfy(
-            plan -> {
-              assertThat(plan.nemesis().text() + " " + plan.workload().name()).contains(use);
-              assertThat(space.drawnSettings(plan)).contains(setting + "=true");
-              assertThat(plan.target().simpler()).anyMatch(each -> !hasIt.test(plan.with(each)));
-            });
+        .allSatisfy(plan -> {
+          assertThat(plan.nemesis().text() + " " + plan.workload().name()).contains(use);
+          assertThat(space.drawnSettings(plan)).contains(setting + "=true");
+          assertThat(plan.target().simpler()).anyMatch(each -> !hasIt.test(plan.with(each)));
+        });
     assertThat(walks(space.set("actions", "false"))).noneMatch(hasIt);
     assertThat(walks(fixed)).noneMatch(hasIt);
     assertThat(fixed.replayCommand()).contains(setting + "=false");

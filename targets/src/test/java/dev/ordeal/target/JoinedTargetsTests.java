@@ -43,7 +43,8 @@ class JoinedTargetsTests {
       until post user/add '{"name":"root","password":"made-up"}'; do sleep 1; done
       post role/add '{"name":"root"}'
       post user/grant '{"user":"root","role":"root"}'
-      post enable {}""";
+      post enable {}\
+      """;
 
   @TempDir private Path folder;
 
@@ -65,12 +66,12 @@ class JoinedTargetsTests {
       delimiter = '|',
       textBlock =
           """
-    nats     | nats-server --js
-    etcd     | exec ETCD
-    postgres | POSTGRES trust
-    galera   | GALERA --skip-grant-tables
-    rabbitmq | RABBIT
-    """)
+          nats     | nats-server --js
+          etcd     | exec ETCD
+          postgres | POSTGRES trust
+          galera   | GALERA --skip-grant-tables
+          rabbitmq | RABBIT
+          """)
   void a_file_with_a_built_in_client_runs_on_a_new_server(String name, String script)
       throws Exception {
 
@@ -82,13 +83,13 @@ class JoinedTargetsTests {
       delimiter = '|',
       textBlock =
           """
-    nats     | NATS_PASSWORD | nats-server --js --user u --pass made-up
-    redis    | REDISCLI_AUTH | redis-server --requirepass made-up
-    etcd     | cannot log in | etcd --data-dir /tmp/d & ENABLE_AUTH; kill %1; wait; exec ETCD
-    postgres | PGPASSWORD    | POSTGRES scram-sha-256
-    galera   | MYSQL_PWD     | GALERA
-    rabbitmq | DEFAULT_PASS  | export RABBITMQ_DEFAULT_PASS=made-up; RABBIT
-    """)
+          nats     | NATS_PASSWORD | nats-server --js --user u --pass made-up
+          redis    | REDISCLI_AUTH | redis-server --requirepass made-up
+          etcd     | cannot log in | etcd --data-dir /tmp/d & ENABLE_AUTH; kill %1; wait; exec ETCD
+          postgres | PGPASSWORD    | POSTGRES scram-sha-256
+          galera   | MYSQL_PWD     | GALERA
+          rabbitmq | DEFAULT_PASS  | export RABBITMQ_DEFAULT_PASS=made-up; RABBIT
+          """)
   void a_refused_login_is_a_mistake_of_the_user(String name, String advice, String script)
       throws Exception {
     assertThatThrownBy(onServer(name, script)::run)

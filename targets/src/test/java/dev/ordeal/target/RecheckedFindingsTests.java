@@ -62,18 +62,17 @@ class RecheckedFindingsTests {
         Files.readString(Path.of("../docs/found/zookeeper-3.9.3-lost-write.scenario"))
             .replaceFirst("(?m)^expect .*", "expect nonlinearizable-read: stale read"));
 
-    assertThatThrownBy(
-            () ->
-                search
-                    .target(Registry.load().target("zookeeper"))
-                    .set("version", "3.9.3")
-                    .nodes(1)
-                    .nemesis("walk,pause")
-                    .known(known)
-                    .seed(1)
-                    .seeds(1)
-                    .budget(Duration.ofHours(1))
-                    .run())
+    assertThatThrownBy(() ->
+            search
+                .target(Registry.load().target("zookeeper"))
+                .set("version", "3.9.3")
+                .nodes(1)
+                .nemesis("walk,pause")
+                .known(known)
+                .seed(1)
+                .seeds(1)
+                .budget(Duration.ofHours(1))
+                .run())
         .hasMessageContaining("new: lost write")
         .hasMessageContaining("stale.scenario failed in another way");
   }

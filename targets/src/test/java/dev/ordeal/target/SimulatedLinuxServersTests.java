@@ -140,10 +140,10 @@ class SimulatedLinuxServersTests {
         Files.writeString(
             folder.resolve("t.yml"),
             """
-     built-in: nats
-     node:
-       command: [sh, -c, 'rmdir data && mkdir kept && ln -s /node/kept data; nats-server -js -sd data']
-     """);
+            built-in: nats
+            node:
+              command: [sh, -c, 'rmdir data && mkdir kept && ln -s /node/kept data; nats-server -js -sd data']
+            """);
 
     assertValid(run(walk(file.toString(), 1, "kill")));
   }

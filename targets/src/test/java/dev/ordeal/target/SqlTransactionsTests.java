@@ -38,18 +38,18 @@ class SqlTransactionsTests {
   private static final String H2 = "com.h2database:h2:2.6.260";
   private static final String FILE =
       """
-    port: 9092
-    sql:
-      driver: %s
-      url: jdbc:h2:tcp://${host}:${port}/mem:db;DB_CLOSE_DELAY=-1
-      setup: ['CREATE TABLE r (k VARCHAR PRIMARY KEY, v VARCHAR)']
-      read: SELECT v FROM r WHERE k = ${key}
-      write: MERGE INTO r VALUES (${key}, ${value})
-      append: MERGE INTO r USING DUAL ON k = ${key} WHEN MATCHED THEN UPDATE SET v = v || ',' || ${value} WHEN NOT MATCHED THEN INSERT VALUES (${key}, ${value})
-      isolation: %s
-    node:
-      command: [java, -cp, '%s', org.h2.tools.Server, -tcp, -tcpAllowOthers, -ifNotExists]
-    """;
+      port: 9092
+      sql:
+        driver: %s
+        url: jdbc:h2:tcp://${host}:${port}/mem:db;DB_CLOSE_DELAY=-1
+        setup: ['CREATE TABLE r (k VARCHAR PRIMARY KEY, v VARCHAR)']
+        read: SELECT v FROM r WHERE k = ${key}
+        write: MERGE INTO r VALUES (${key}, ${value})
+        append: MERGE INTO r USING DUAL ON k = ${key} WHEN MATCHED THEN UPDATE SET v = v || ',' || ${value} WHEN NOT MATCHED THEN INSERT VALUES (${key}, ${value})
+        isolation: %s
+      node:
+        command: [java, -cp, '%s', org.h2.tools.Server, -tcp, -tcpAllowOthers, -ifNotExists]
+      """;
   private static TrialSimulator simulator;
 
   @TempDir private Path folder;

@@ -43,12 +43,11 @@ public final class MemcachedTarget implements Target {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (TextConnection connection = new TextConnection(view.address("client"))) {
-            return connection.ask("version").startsWith("VERSION");
-          }
-        });
+    return Probe.ask(() -> {
+      try (TextConnection connection = new TextConnection(view.address("client"))) {
+        return connection.ask("version").startsWith("VERSION");
+      }
+    });
   }
 
   @Override

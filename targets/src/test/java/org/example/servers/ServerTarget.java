@@ -88,11 +88,10 @@ record ServerTarget(String source) implements Target {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          inThisThread().prepare(view);
-          return true;
-        });
+    return Probe.ask(() -> {
+      inThisThread().prepare(view);
+      return true;
+    });
   }
 
   @Override

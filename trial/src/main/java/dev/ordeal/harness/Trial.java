@@ -140,11 +140,10 @@ public final class Trial implements Cloneable {
 
   /** Sets where its nodes run; see {@link Environments}. */
   public Trial on(Environment chosen) {
-    return but(
-        trial -> {
-          trial.environment = chosen;
-          chosen.nodes().ifPresent(fixed -> trial.nodes = fixed);
-        });
+    return but(trial -> {
+      trial.environment = chosen;
+      chosen.nodes().ifPresent(fixed -> trial.nodes = fixed);
+    });
   }
 
   /**

@@ -14,11 +14,10 @@ class BothListenersTests {
         .filteredOn(heard -> !Modifier.isStatic(heard.getModifiers()) && !heard.isSynthetic())
         .filteredOn(heard -> !heard.getName().equals("and"))
         .isNotEmpty()
-        .allSatisfy(
-            heard -> {
-              Method passing =
-                  BothListeners.class.getDeclaredMethod(heard.getName(), heard.getParameterTypes());
-              assertThat(passing.getReturnType()).isEqualTo(void.class);
-            });
+        .allSatisfy(heard -> {
+          Method passing =
+              BothListeners.class.getDeclaredMethod(heard.getName(), heard.getParameterTypes());
+          assertThat(passing.getReturnType()).isEqualTo(void.class);
+        });
   }
 }

@@ -76,10 +76,9 @@ class NodeThatDoesNotStartTests {
 
     @Override
     public CompletionStage<Boolean> ready(ClientView view) {
-      return Probe.ask(
-          () -> {
-            throw new NoClassDefFoundError("org/example/Driver");
-          });
+      return Probe.ask(() -> {
+        throw new NoClassDefFoundError("org/example/Driver");
+      });
     }
 
     @Override

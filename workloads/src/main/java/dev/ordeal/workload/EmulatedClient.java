@@ -33,14 +33,12 @@ public record EmulatedClient(Client registers, Emulation emulation) implements C
     }
     return registers
         .invoke(new Operation("read", operation.key(), null))
-        .thenCompose(
-            read ->
-                read.type() == EventType.OK
-                    ? change(operation, read.value(), attempts)
-                    // A read changes nothing, so the operation surely had no effect.
-                    : completed(
-                        Completion.fail(
-                            operation.value(), "the read before failed: " + read.error())));
+        .thenCompose(read ->
+            read.type() == EventType.OK
+                ? change(operation, read.value(), attempts)
+                // A read changes nothing, so the operation surely had no effect.
+                : completed(
+                    Completion.fail(operation.value(), "the read before failed: " + read.error())));
   }
 
   private CompletionStage<Completion> change(Operation operation, Object present, int attempts) {
@@ -57,15 +55,14 @@ public record EmulatedClient(Client registers, Emulation emulation) implements C
     }
     return registers
         .invoke(new Operation("cas", operation.key(), Arrays.asList(present, change.next())))
-        .thenCompose(
-            cas -> {
-              if (cas.type() == EventType.OK) {
-                return completed(Completion.ok(change.result()));
-              }
-              return cas.type() == EventType.FAIL && isMismatch(cas)
-                  ? execute(operation, attempts - 1)
-                  : completed(new Completion(cas.type(), operation.value(), cas.error()));
-            });
+        .thenCompose(cas -> {
+          if (cas.type() == EventType.OK) {
+            return completed(Completion.ok(change.result()));
+          }
+          return cas.type() == EventType.FAIL && isMismatch(cas)
+              ? execute(operation, attempts - 1)
+              : completed(new Completion(cas.type(), operation.value(), cas.error()));
+        });
   }
 
   private static boolean isMismatch(Completion cas) {

@@ -49,10 +49,9 @@ record LogClient(
     if (transacts && drawn < 6) {
       List<List<Object>> messages =
           LongStream.range(sent, sent + 1 + random.nextInt(3))
-              .mapToObj(
-                  number ->
-                      List.<Object>of(
-                          Integer.toString(random.nextInt(logs)), number * CLIENTS_MAX + thread))
+              .mapToObj(number ->
+                  List.<Object>of(
+                      Integer.toString(random.nextInt(logs)), number * CLIENTS_MAX + thread))
               .toList();
       return emit(
           thread,
@@ -114,16 +113,15 @@ record LogClient(
   static Map<String, Long> after(Map<String, Long> positions, Object polled) {
     Map<String, Long> next = new LinkedHashMap<>(positions);
     if (polled instanceof Map<?, ?> logs) {
-      logs.forEach(
-          (log, messages) -> {
-            if (messages instanceof List<?> list
-                && !list.isEmpty()
-                && list.get(list.size() - 1) instanceof List<?> last
-                && !last.isEmpty()
-                && last.get(0) instanceof Long offset) {
-              next.merge((String) log, offset + 1, Math::max);
-            }
-          });
+      logs.forEach((log, messages) -> {
+        if (messages instanceof List<?> list
+            && !list.isEmpty()
+            && list.get(list.size() - 1) instanceof List<?> last
+            && !last.isEmpty()
+            && last.get(0) instanceof Long offset) {
+          next.merge((String) log, offset + 1, Math::max);
+        }
+      });
     }
     return next;
   }

@@ -34,10 +34,9 @@ public record Watched(long after, long upTo, List<Change> changes) {
   public Map<String, Object> toJson() {
     List<List<Long>> pairs =
         changes.stream()
-            .map(
-                each ->
-                    Arrays.asList(
-                        each.revision, each.value.isPresent() ? each.value.getAsLong() : null))
+            .map(each ->
+                Arrays.asList(
+                    each.revision, each.value.isPresent() ? each.value.getAsLong() : null))
             .toList();
     return new TreeMap<>(Map.of("after", after, "up-to", upTo, "changes", pairs));
   }

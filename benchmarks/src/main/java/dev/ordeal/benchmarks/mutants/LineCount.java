@@ -42,12 +42,9 @@ record LineCount(SourceLine line, long ran, long differed) {
   static List<LineCount> read(Mutant mutant, Path folder) throws IOException {
     LongBuffer counts = ByteBuffer.wrap(Files.readAllBytes(file(folder))).asLongBuffer();
     return IntStream.range(0, mutant.edits().size())
-        .mapToObj(
-            edit ->
-                new LineCount(
-                    mutant.edits().get(edit).line(),
-                    counts.get(2 * edit),
-                    counts.get(2 * edit + 1)))
+        .mapToObj(edit ->
+            new LineCount(
+                mutant.edits().get(edit).line(), counts.get(2 * edit), counts.get(2 * edit + 1)))
         .toList();
   }
 

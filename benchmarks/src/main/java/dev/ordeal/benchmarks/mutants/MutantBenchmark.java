@@ -158,18 +158,16 @@ public final class MutantBenchmark implements Callable<Integer> {
 
   private static Stream<Row> rows() {
     return Stream.of(Library.values())
-        .flatMap(
-            library ->
-                Stream.concat(library.mutants().stream(), Stream.of(Mutant.UNMUTATED))
-                    .map(mutant -> new Row(library, mutant)));
+        .flatMap(library ->
+            Stream.concat(library.mutants().stream(), Stream.of(Mutant.UNMUTATED))
+                .map(mutant -> new Row(library, mutant)));
   }
 
   private List<Row> named(String name) {
     List<Row> rows =
         rows()
-            .filter(
-                row ->
-                    row.name().equals(name) || (row.isMutated() && row.library.target.equals(name)))
+            .filter(row ->
+                row.name().equals(name) || (row.isMutated() && row.library.target.equals(name)))
             .toList();
     if (rows.isEmpty()) {
       throw badArgument(

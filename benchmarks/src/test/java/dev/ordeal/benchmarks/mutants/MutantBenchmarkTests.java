@@ -54,11 +54,10 @@ class MutantBenchmarkTests {
 
   static Stream<Arguments> scenarios() {
     return Stream.of(Library.values())
-        .flatMap(
-            library ->
-                library.mutants().stream()
-                    .filter(mutant -> Files.exists(scenario(library, mutant)))
-                    .map(mutant -> Arguments.of(library, Named.of(mutant.name(), mutant))));
+        .flatMap(library ->
+            library.mutants().stream()
+                .filter(mutant -> Files.exists(scenario(library, mutant)))
+                .map(mutant -> Arguments.of(library, Named.of(mutant.name(), mutant))));
   }
 
   private static Path scenario(Library library, Mutant mutant) {
@@ -100,10 +99,10 @@ class MutantBenchmarkTests {
         Files.writeString(
             work.resolve("ordeal"),
             """
-        #!/bin/sh
-        [ "$1" != explore ] || set -- "$@" %s
-        exec '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' dev.ordeal.harness.cli.Ordeal "$@"
-        """
+            #!/bin/sh
+            [ "$1" != explore ] || set -- "$@" %s
+            exec '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' dev.ordeal.harness.cli.Ordeal "$@"
+            """
                 .formatted(
                     exploreOptions,
                     System.getProperty("java.home"),

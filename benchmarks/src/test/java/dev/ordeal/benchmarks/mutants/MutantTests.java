@@ -115,9 +115,8 @@ class MutantTests {
   void every_mutant_fits_its_published_jar(Library library) {
     assertThat(library.mutants()).extracting(Mutant::name).isNotEmpty().doesNotHaveDuplicates();
     assertThat(library.mutants())
-        .allSatisfy(
-            mutant ->
-                assertThatCode(() -> library.install(mutant, work)).doesNotThrowAnyException());
+        .allSatisfy(mutant ->
+            assertThatCode(() -> library.install(mutant, work)).doesNotThrowAnyException());
   }
 
   private static SourceLine line(int number) {

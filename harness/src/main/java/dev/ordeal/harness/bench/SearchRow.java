@@ -76,11 +76,10 @@ public record SearchRow(
           .add(bug.id());
     }
     List<SearchRow> rows = new ArrayList<>();
-    byKey.forEach(
-        (key, bugs) -> {
-          Target old = target.with(Map.of(VERSION, key.fails()));
-          rows.add(new SearchRow(old, VERSION, key.fails(), key.fixed(), key.symptom(), bugs));
-        });
+    byKey.forEach((key, bugs) -> {
+      Target old = target.with(Map.of(VERSION, key.fails()));
+      rows.add(new SearchRow(old, VERSION, key.fails(), key.fixed(), key.symptom(), bugs));
+    });
     return rows;
   }
 

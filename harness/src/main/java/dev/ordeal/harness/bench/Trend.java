@@ -63,12 +63,11 @@ public record Trend(
       for (BenchmarkRun.Result result : run.parsedResults()) {
         result
             .scores()
-            .forEach(
-                (counted, score) -> {
-                  Trend key = empty(run, result, counted, score.scoreUnit());
-                  List<Point> earlier = trends.computeIfAbsent(key, absent -> new ArrayList<>());
-                  earlier.add(point(run, result, score, earlier));
-                });
+            .forEach((counted, score) -> {
+              Trend key = empty(run, result, counted, score.scoreUnit());
+              List<Point> earlier = trends.computeIfAbsent(key, absent -> new ArrayList<>());
+              earlier.add(point(run, result, score, earlier));
+            });
       }
     }
     return trends.entrySet().stream()

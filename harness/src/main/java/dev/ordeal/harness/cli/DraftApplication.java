@@ -24,11 +24,10 @@ record DraftApplication(DraftService entry, List<DraftService> servers, boolean 
     List<String> tests = stack.tests();
     List<DraftService> servers =
         all.stream()
-            .filter(
-                each ->
-                    !tests.contains(each.name())
-                        && !each.isJob()
-                        && !stack.jobs().contains(each.name()))
+            .filter(each ->
+                !tests.contains(each.name())
+                    && !each.isJob()
+                    && !stack.jobs().contains(each.name()))
             .toList();
     List<DraftService> stores =
         servers.stream().filter(each -> KnownSystem.of(each).isPresent()).toList();
@@ -39,11 +38,10 @@ record DraftApplication(DraftService entry, List<DraftService> servers, boolean 
     boolean usesStore =
         !stores.isEmpty()
             && own.stream()
-                .anyMatch(
-                    each ->
-                        !each.runs(PROXY)
-                            && (servers.stream().anyMatch(each::uses)
-                                || (each.isBuilt() && each.hasPorts())));
+                .anyMatch(each ->
+                    !each.runs(PROXY)
+                        && (servers.stream().anyMatch(each::uses)
+                            || (each.isBuilt() && each.hasPorts())));
     if (own.isEmpty() || (!usesStore && tests.isEmpty())) {
       return Optional.empty();
     }

@@ -19,11 +19,10 @@ record DraftNotes(List<DraftService> nodes) {
                   copy(
                           "PGPASSWORD",
                           "POSTGRES(?:QL)?_PASSWORD|PATRONI_SUPERUSER_PASSWORD|PGPASSWORD_SUPERUSER")
-                      .or(
-                          () ->
-                              unless(
-                                  "AUTH_METHOD=trust",
-                                  "Set PGPASSWORD if the servers ask for a password.")));
+                      .or(() ->
+                          unless(
+                              "AUTH_METHOD=trust",
+                              "Set PGPASSWORD if the servers ask for a password.")));
           case GALERA, MYSQL ->
               List.of(
                   copy("MYSQL_PWD", "(?:MYSQL|MARIADB)_ROOT_PASSWORD")
@@ -31,11 +30,10 @@ record DraftNotes(List<DraftService> nodes) {
           case REDIS ->
               List.of(
                   copy("REDISCLI_AUTH", "(?:REDIS|VALKEY)_PASSWORD")
-                      .or(
-                          () ->
-                              when(
-                                  "requirepass|\\.conf",
-                                  "Set REDISCLI_AUTH if the servers ask for a password.")),
+                      .or(() ->
+                          when(
+                              "requirepass|\\.conf",
+                              "Set REDISCLI_AUTH if the servers ask for a password.")),
                   when(
                       "cluster-enabled yes|^REDIS_NODES=",
                       "The built-in client needs a single master: for Redis Cluster, write a program."));
@@ -51,10 +49,9 @@ record DraftNotes(List<DraftService> nodes) {
                   copy("RABBITMQ_DEFAULT_USER", "RABBITMQ_(?:DEFAULT_USER|USERNAME)"),
                   copy("RABBITMQ_DEFAULT_VHOST", "RABBITMQ_(?:DEFAULT_)?VHOST"),
                   copy("RABBITMQ_DEFAULT_PASS", "RABBITMQ_(?:DEFAULT_PASS|PASSWORD)")
-                      .or(
-                          () ->
-                              Optional.of(
-                                  "Set RABBITMQ_DEFAULT_USER and RABBITMQ_DEFAULT_PASS unless guest may log in.")));
+                      .or(() ->
+                          Optional.of(
+                              "Set RABBITMQ_DEFAULT_USER and RABBITMQ_DEFAULT_PASS unless guest may log in.")));
           case KAFKA ->
               List.of(
                   Optional.of(

@@ -185,13 +185,12 @@ final class EngineOption implements AutoCloseable {
       return Arrays.stream(KnossosAlgorithm.values())
           .filter(algorithm -> algorithm.word().equals(word))
           .findAny()
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "Knossos has no algorithm '"
-                          + word
-                          + "': it has "
-                          + String.join(", ", new Algorithms())));
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "Knossos has no algorithm '"
+                      + word
+                      + "': it has "
+                      + String.join(", ", new Algorithms())));
     }
   }
 }

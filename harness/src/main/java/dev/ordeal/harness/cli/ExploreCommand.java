@@ -271,15 +271,13 @@ final class ExploreCommand implements Callable<Integer> {
     Registry registry = options.registry();
     ExplorationSpace space =
         real()
-            .map(
-                access ->
-                    manifests == null
-                        ? options.onDocker(registry, access)
-                        : options.onKubernetes(registry, access, manifests, ports))
-            .orElseGet(
-                () ->
-                    options.space(
-                        registry, plant, Objects.requireNonNullElse(timeLimit, Durations.LONGEST)));
+            .map(access ->
+                manifests == null
+                    ? options.onDocker(registry, access)
+                    : options.onKubernetes(registry, access, manifests, ports))
+            .orElseGet(() ->
+                options.space(
+                    registry, plant, Objects.requireNonNullElse(timeLimit, Durations.LONGEST)));
     if (real().isEmpty()) {
       new SimEnvironment().check(space.target());
     }

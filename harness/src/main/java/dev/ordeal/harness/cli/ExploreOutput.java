@@ -114,11 +114,8 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   private synchronized List<String> unsaid(List<String> notes) {
     return notes.stream()
-        .filter(
-            note ->
-                !said.contains(note)
-                    && !said.contains("note: " + note)
-                    && !usualNotes.contains(note))
+        .filter(note ->
+            !said.contains(note) && !said.contains("note: " + note) && !usualNotes.contains(note))
         .toList();
   }
 
@@ -352,14 +349,12 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   void worst(List<FailureStore.Kept> failures) throws IOException {
     Optional<FailureStore.Kept> worst =
         failures.stream()
-            .filter(
-                each ->
-                    each.shrunk()
-                        .filter(
-                            shrunk ->
-                                shrunk.scenario().length() <= GLANCE_EVENTS
-                                    && shrunk.outcome().diagnoses().isEmpty())
-                        .isPresent())
+            .filter(each ->
+                each.shrunk()
+                    .filter(shrunk ->
+                        shrunk.scenario().length() <= GLANCE_EVENTS
+                            && shrunk.outcome().diagnoses().isEmpty())
+                    .isPresent())
             .max(
                 Comparator.comparing(
                     each -> each.shrunk().orElseThrow().failure(),
@@ -398,10 +393,9 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   private List<Coverage.Reason> reasons(ExplorationProgress progress) {
     return progress.coverage().reasons().stream()
-        .filter(
-            reason ->
-                reason.kind() != Doubt.Kind.NO_EFFECT
-                    && (!hasTable || (reason.kind().endsTrial() && progress.seeds() > 1)))
+        .filter(reason ->
+            reason.kind() != Doubt.Kind.NO_EFFECT
+                && (!hasTable || (reason.kind().endsTrial() && progress.seeds() > 1)))
         .toList();
   }
 }

@@ -37,15 +37,14 @@ final class ExploreTable {
     }
     return row.scripted()
         .map(each -> scripted(bug, progress, each))
-        .orElseGet(
-            () ->
-                String.format(
-                    Locale.ROOT,
-                    "| %s | %s | all | not caught | | %d | %.1f | | |%n",
-                    bug,
-                    row.workload(),
-                    progress.seeds(),
-                    progress.nanos() / 1e9));
+        .orElseGet(() ->
+            String.format(
+                Locale.ROOT,
+                "| %s | %s | all | not caught | | %d | %.1f | | |%n",
+                bug,
+                row.workload(),
+                progress.seeds(),
+                progress.nanos() / 1e9));
   }
 
   /** Returns the row of a bug that no seed found, only its own scenario. */
@@ -110,15 +109,14 @@ final class ExploreTable {
             row.progress().findings(),
             row.kept().stream().toList());
     row.scripted()
-        .ifPresent(
-            each -> {
-              Map<String, Object> scripted = new LinkedHashMap<>();
-              scripted.put("kind", each.failure().kind());
-              scripted.put("caughtBy", each.catcher().word());
-              scripted.put("words", each.failure().words());
-              scripted.put("directory", each.kept().directory().toString());
-              json.put("scenario", scripted);
-            });
+        .ifPresent(each -> {
+          Map<String, Object> scripted = new LinkedHashMap<>();
+          scripted.put("kind", each.failure().kind());
+          scripted.put("caughtBy", each.catcher().word());
+          scripted.put("words", each.failure().words());
+          scripted.put("directory", each.kept().directory().toString());
+          json.put("scenario", scripted);
+        });
     return json;
   }
 
@@ -144,16 +142,15 @@ final class ExploreTable {
     json.put(
         "undecidedReasons",
         progress.coverage().reasons().stream()
-            .map(
-                each ->
-                    new TreeMap<>(
-                        Map.of(
-                            "reason",
-                            each.words(),
-                            "seed",
-                            each.first().toString(),
-                            "trials",
-                            each.trials())))
+            .map(each ->
+                new TreeMap<>(
+                    Map.of(
+                        "reason",
+                        each.words(),
+                        "seed",
+                        each.first().toString(),
+                        "trials",
+                        each.trials())))
             .toList());
     json.put("lateRecoveries", progress.coverage().lateRecoveries());
     json.put("eventsWithFault", progress.coverage().struck());
@@ -162,17 +159,16 @@ final class ExploreTable {
     json.put(
         "findings",
         findings.stream()
-            .map(
-                each -> {
-                  Map<String, Object> finding = new LinkedHashMap<>();
-                  finding.put("seed", each.path().toString());
-                  finding.put("kind", each.failure().kind());
-                  finding.put("cause", each.failure().cause());
-                  finding.put("caughtBy", each.catcher().word());
-                  finding.put("afterSeeds", each.afterSeeds());
-                  finding.put("words", each.failure().words());
-                  return finding;
-                })
+            .map(each -> {
+              Map<String, Object> finding = new LinkedHashMap<>();
+              finding.put("seed", each.path().toString());
+              finding.put("kind", each.failure().kind());
+              finding.put("cause", each.failure().cause());
+              finding.put("caughtBy", each.catcher().word());
+              finding.put("afterSeeds", each.afterSeeds());
+              finding.put("words", each.failure().words());
+              return finding;
+            })
             .toList());
     json.put("directories", kept.stream().map(each -> each.directory().toString()).toList());
     return json;

@@ -48,10 +48,9 @@ final class FailureTable {
     }
     List<FailureEntry> plain =
         search.failures().stream()
-            .filter(
-                each ->
-                    each.state() != State.SUSPECTED
-                        && (each.state() != State.NEW || each.diagnoses().isEmpty()))
+            .filter(each ->
+                each.state() != State.SUSPECTED
+                    && (each.state() != State.NEW || each.diagnoses().isEmpty()))
             .toList();
     if (!plain.isEmpty()) {
       TextTable table = new TextTable("<state", "<failure", ">trials", "<needs", "<scenario");
@@ -69,13 +68,12 @@ final class FailureTable {
     }
     search.failures().stream()
         .filter(each -> each.state() != State.NEW && each.state() != State.KNOWN)
-        .forEach(
-            each ->
-                lines.add(
-                    each.state() == State.SUSPECTED
-                        ? "suspected, and not confirmed: %s\nagain:  %s"
-                            .formatted(each.words(), each.command())
-                        : each.file() + ": " + each.words()));
+        .forEach(each ->
+            lines.add(
+                each.state() == State.SUSPECTED
+                    ? "suspected, and not confirmed: %s\nagain:  %s"
+                        .formatted(each.words(), each.command())
+                    : each.file() + ": " + each.words()));
     notes.forEach(each -> lines.add(layout.note(each)));
     lines.addAll(diagnoses(page, layout));
     for (FailureEntry each : search.warnings()) {
@@ -119,9 +117,8 @@ final class FailureTable {
   private static Diagnosis withCells(Diagnosis cause, SearchRecord search) {
     List<String> cells =
         search.recovery().stream()
-            .filter(
-                cell ->
-                    cell.diagnoses().stream().anyMatch(own -> own.group().equals(cause.group())))
+            .filter(cell ->
+                cell.diagnoses().stream().anyMatch(own -> own.group().equals(cause.group())))
             .map(cell -> cell.service() + ", " + cell.fault())
             .toList();
     return cells.size() < 2

@@ -242,11 +242,10 @@ final class HelpGroups {
     for (Group group : groups) {
       List<T> members =
           all.stream()
-              .filter(
-                  each ->
-                      group.names().isEmpty()
-                          ? isLeftOver(groups, names.apply(each))
-                          : names.apply(each).stream().anyMatch(group.names()::contains))
+              .filter(each ->
+                  group.names().isEmpty()
+                      ? isLeftOver(groups, names.apply(each))
+                      : names.apply(each).stream().anyMatch(group.names()::contains))
               .toList();
       if (!members.isEmpty()) {
         text.append(String.format(Locale.ROOT, "%n%s:%n", group.heading()))

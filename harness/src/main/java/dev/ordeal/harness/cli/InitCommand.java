@@ -104,9 +104,8 @@ final class InitCommand implements Callable<Integer> {
         .map(Path::of)
         .filter(Files::isRegularFile)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitCode.BAD_ARGUMENTS, "this folder has no compose.yml: name a Compose file"));
+        .orElseThrow(() ->
+            new CommandFailure(
+                ExitCode.BAD_ARGUMENTS, "this folder has no compose.yml: name a Compose file"));
   }
 }

@@ -22,18 +22,17 @@ final class LaterJava {
         .matcher(error)
         .results()
         .findFirst()
-        .map(
-            found -> {
-              int needed = Integer.parseInt(found.group(2)) - OFFSET;
-              int present = Integer.parseInt(found.group(3)) - OFFSET;
-              return "%s is compiled for Java %d, but is loaded by Java %d: compile it with --release %3$d%s"
-                  .formatted(
-                      found.group(1).replace('/', '.'),
-                      needed,
-                      present,
-                      needed > Runtime.version().feature()
-                          ? ", or set JAVA_HOME to JDK " + needed + " or newer"
-                          : "");
-            });
+        .map(found -> {
+          int needed = Integer.parseInt(found.group(2)) - OFFSET;
+          int present = Integer.parseInt(found.group(3)) - OFFSET;
+          return "%s is compiled for Java %d, but is loaded by Java %d: compile it with --release %3$d%s"
+              .formatted(
+                  found.group(1).replace('/', '.'),
+                  needed,
+                  present,
+                  needed > Runtime.version().feature()
+                      ? ", or set JAVA_HOME to JDK " + needed + " or newer"
+                      : "");
+        });
   }
 }

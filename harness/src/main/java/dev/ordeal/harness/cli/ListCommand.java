@@ -227,11 +227,9 @@ final class ListCommand implements Callable<Integer> {
 
   private static List<String> settings(Settings settings) {
     return settings.declared().stream()
-        .map(
-            each ->
-                "--set %s=%s  %s (default: %s)"
-                    .formatted(
-                        each.name(), each.type().label(), each.description(), standard(each)))
+        .map(each ->
+            "--set %s=%s  %s (default: %s)"
+                .formatted(each.name(), each.type().label(), each.description(), standard(each)))
         .toList();
   }
 

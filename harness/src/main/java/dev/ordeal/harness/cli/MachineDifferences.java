@@ -76,30 +76,25 @@ final class MachineDifferences {
     String text = scenario.isPresent() ? ScenarioSource.read(scenario.get(), Optional.empty()) : "";
     Optional<Architecture> named =
         ScenarioText.processor(text)
-            .or(
-                () ->
-                    Stream.of(versions(trial).path("os").asText().split("[ ,]"))
-                        .flatMap(word -> Architecture.named(word).stream())
-                        .findFirst());
+            .or(() ->
+                Stream.of(versions(trial).path("os").asText().split("[ ,]"))
+                    .flatMap(word -> Architecture.named(word).stream())
+                    .findFirst());
     Architecture then = named.orElse(Architecture.AMD64);
     String remedy =
         scenario
-            .map(
-                file ->
-                    "; to search around it: "
-                        + Shell.ordeal("recheck", file)
-                        + UserClassPath.option())
+            .map(file ->
+                "; to search around it: " + Shell.ordeal("recheck", file) + UserClassPath.option())
             .orElse("");
     return WorkerHost.architecture()
         .filter(now -> now != then)
-        .map(
-            now ->
-                "%s recorded on %s, its binaries differ from those for %s, and it may run differently%s"
-                    .formatted(
-                        named.isPresent() ? "since it was" : "if it was",
-                        then.dockerName(),
-                        now.dockerName(),
-                        remedy));
+        .map(now ->
+            "%s recorded on %s, its binaries differ from those for %s, and it may run differently%s"
+                .formatted(
+                    named.isPresent() ? "since it was" : "if it was",
+                    then.dockerName(),
+                    now.dockerName(),
+                    remedy));
   }
 
   private static JsonNode versions(Path trial) {

@@ -113,11 +113,10 @@ final class MaelstromOptions {
     return levels.stream()
         .filter(each -> levels.stream().allMatch(each::implies))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "--consistency-models: none of %s implies the others; run a trial for each"
-                        .formatted(list)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "--consistency-models: none of %s implies the others; run a trial for each"
+                    .formatted(list)));
   }
 
   private int clients(TrialPlan plan) {

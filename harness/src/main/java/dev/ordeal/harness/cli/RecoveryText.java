@@ -52,13 +52,8 @@ final class RecoveryText {
     List<List<String>> rows = table.rows(faults, words);
     List<Integer> widths =
         IntStream.range(0, rows.get(0).size())
-            .mapToObj(
-                column ->
-                    GAP
-                        + rows.stream()
-                            .mapToInt(row -> row.get(column).length())
-                            .max()
-                            .orElseThrow())
+            .mapToObj(column ->
+                GAP + rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow())
             .toList();
     List<String> lines = new ArrayList<>();
     for (int from = 1; from < widths.size(); ) {
@@ -159,17 +154,12 @@ final class RecoveryText {
     diagnosis.lines().stream()
         .collect(
             Collectors.groupingBy(Diagnosis.Line::label, LinkedHashMap::new, Collectors.toList()))
-        .forEach(
-            (label, same) ->
-                Stream.of(same.get(0), same.get(same.size() - 1))
-                    .distinct()
-                    .forEach(
-                        line ->
-                            lines.add(
-                                wrapped(
-                                    padded("  " + label, indent) + line.text(),
-                                    indent,
-                                    terminal))));
+        .forEach((label, same) ->
+            Stream.of(same.get(0), same.get(same.size() - 1))
+                .distinct()
+                .forEach(line ->
+                    lines.add(
+                        wrapped(padded("  " + label, indent) + line.text(), indent, terminal))));
     paths.forEach(line -> lines.add(padded("  " + line.label(), indent) + line.text()));
     return lines;
   }

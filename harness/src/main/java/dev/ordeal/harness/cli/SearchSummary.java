@@ -53,9 +53,8 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
    */
   String withCommands(String text, UnaryOperator<String> escaped) {
     return RealStack.hostOf(ended.space().target())
-        .map(
-            host ->
-                text.replace(escaped.apply(host.storedOptions()), escaped.apply(host.options())))
+        .map(host ->
+            text.replace(escaped.apply(host.storedOptions()), escaped.apply(host.options())))
         .orElse(text);
   }
 
@@ -204,10 +203,8 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
 
   private List<FailureEntry> failures() {
     return search().failures().stream()
-        .filter(
-            each ->
-                each.state() == FailureEntry.State.NEW
-                    || each.state() == FailureEntry.State.BACK_AGAIN)
+        .filter(each ->
+            each.state() == FailureEntry.State.NEW || each.state() == FailureEntry.State.BACK_AGAIN)
         .toList();
   }
 }

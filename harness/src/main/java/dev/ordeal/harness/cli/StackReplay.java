@@ -79,10 +79,9 @@ record StackReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean 
         RealTrial.read(
             text,
             registry,
-            host.orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "it was recorded on Docker, where containers can reach the network: add --on docker")));
+            host.orElseThrow(() ->
+                new IllegalArgumentException(
+                    "it was recorded on Docker, where containers can reach the network: add --on docker")));
     return read.with(settings.apply(read.plan().change().store(store)).plan());
   }
 

@@ -55,10 +55,9 @@ record TargetDraft(
             : all.stream().filter(each -> chosen.contains(each.name())).toList();
     Optional<KnownSystem> system =
         KnownSystem.of(nodes.get(0))
-            .or(
-                () ->
-                    KnownSystem.guess(
-                        nodes.stream().flatMap(node -> node.declaredPorts().stream()).toList()));
+            .or(() ->
+                KnownSystem.guess(
+                    nodes.stream().flatMap(node -> node.declaredPorts().stream()).toList()));
     String name = system.map(KnownSystem::word).orElse(nodes.get(0).program());
     return new TargetDraft(
         nodes,
@@ -113,31 +112,28 @@ record TargetDraft(
     return system
         .map(known -> known.configuredPort(node).orElse(known.usualPort()))
         .or(() -> application.flatMap(DraftApplication::port))
-        .or(
-            () ->
-                builtIn.stream()
-                    .flatMap(target -> target.ports().stream())
-                    .filter(port -> port.role() == Port.Role.CLIENT)
-                    .map(Port::number)
-                    .findFirst())
-        .or(
-            () ->
-                Stream.concat(Stream.of(node), nodes.stream())
-                    .flatMap(each -> each.possiblePorts().stream())
-                    .findFirst())
+        .or(() ->
+            builtIn.stream()
+                .flatMap(target -> target.ports().stream())
+                .filter(port -> port.role() == Port.Role.CLIENT)
+                .map(Port::number)
+                .findFirst())
+        .or(() ->
+            Stream.concat(Stream.of(node), nodes.stream())
+                .flatMap(each -> each.possiblePorts().stream())
+                .findFirst())
         .orElse(GUESSED_PORT);
   }
 
   /** Returns the name of the resource with the client, if none is built in. */
   private String template() {
     return system
-        .map(
-            known ->
-                switch (known) {
-                  case POSTGRES, CONSUL -> known.word();
-                  case MYSQL, GALERA -> "mariadb";
-                  default -> "program";
-                })
+        .map(known ->
+            switch (known) {
+              case POSTGRES, CONSUL -> known.word();
+              case MYSQL, GALERA -> "mariadb";
+              default -> "program";
+            })
         .orElse("http");
   }
 
@@ -184,12 +180,11 @@ record TargetDraft(
     }
     List<DraftService> unsure =
         nodes.stream()
-            .filter(
-                node ->
-                    known.configuredPort(node).isEmpty()
-                        && !node.declaredPorts().contains(known.usualPort())
-                        && (!node.declaredPorts().isEmpty()
-                            || node.has("\\.(conf|cnf|cfg|ya?ml|properties)\\b")))
+            .filter(node ->
+                known.configuredPort(node).isEmpty()
+                    && !node.declaredPorts().contains(known.usualPort())
+                    && (!node.declaredPorts().isEmpty()
+                        || node.has("\\.(conf|cnf|cfg|ya?ml|properties)\\b")))
             .toList();
     if (!unsure.isEmpty()) {
       notes.add(
@@ -213,15 +208,16 @@ record TargetDraft(
             .map(node -> "  \"" + node.name() + "\": " + port(node) + "\n")
             .collect(Collectors.joining());
     return """
-        # A target file for the nodes %s; docs/reference/target-file.md of Ordeal describes all keys.
-        #   %s
-        %sversion: 1
+    # A target file for the nodes %s; docs/reference/target-file.md of Ordeal describes all keys.
+    #   %s
+    %sversion: 1
 
-        # Where clients connect, inside the containers.
-        port: %d
-        %s
-        %s
-        %s"""
+    # Where clients connect, inside the containers.
+    port: %d
+    %s
+    %s
+    %s\
+    """
         .formatted(
             names(nodes),
             command,

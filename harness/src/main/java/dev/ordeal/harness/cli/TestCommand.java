@@ -178,13 +178,12 @@ final class TestCommand implements Callable<Integer> {
       }
       // A cluster that does not start has no verdict to carry these notes.
       ComposeTarget.of(plan.target())
-          .ifPresent(
-              compose ->
-                  compose
-                      .simulation()
-                      .snapshot()
-                      .notes()
-                      .forEach(note -> notes.println("warning: " + note)));
+          .ifPresent(compose ->
+              compose
+                  .simulation()
+                  .snapshot()
+                  .notes()
+                  .forEach(note -> notes.println("warning: " + note)));
       notes.flush();
       return TrialArguments.given(spec, "name") == null
           ? plan.change().name(plan.workload().name()).plan()

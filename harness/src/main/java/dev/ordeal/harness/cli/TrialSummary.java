@@ -38,15 +38,14 @@ record TrialSummary(TrialPlan plan, TrialResult result, Availability availabilit
     if (Judge.of(plan.target()) == Judge.TESTS) {
       RecoveryResult.in(result.history())
           .map(RecoveryResult::details)
-          .ifPresent(
-              details -> {
-                details.diagnoses().forEach(each -> text.append(each.text().indent(2)));
-                for (Diagnosis each : details.warnings()) {
-                  text.append("warning: ").append(each.title()).append('\n');
-                  text.append(each.text().indent(2));
-                }
-                details.caveats().forEach(each -> text.append("note: ").append(each).append('\n'));
-              });
+          .ifPresent(details -> {
+            details.diagnoses().forEach(each -> text.append(each.text().indent(2)));
+            for (Diagnosis each : details.warnings()) {
+              text.append("warning: ").append(each.title()).append('\n');
+              text.append(each.text().indent(2));
+            }
+            details.caveats().forEach(each -> text.append("note: ").append(each).append('\n'));
+          });
     }
     text.append(availability.line()).append('\n');
     long failed = availability.faults().stream().filter(each -> failed(each.fault())).count();
@@ -62,15 +61,14 @@ record TrialSummary(TrialPlan plan, TrialResult result, Availability availabilit
     result.remarks().forEach(remark -> text.append("note: ").append(remark).append('\n'));
     result
         .trace()
-        .ifPresent(
-            trace ->
-                text.append("trace ")
-                    .append(trace.hash())
-                    .append(" over ")
-                    .append(trace.events())
-                    .append(" events")
-                    .append(repeats())
-                    .append('\n'));
+        .ifPresent(trace ->
+            text.append("trace ")
+                .append(trace.hash())
+                .append(" over ")
+                .append(trace.events())
+                .append(" events")
+                .append(repeats())
+                .append('\n'));
     text.append("report: ").append(result.run().report()).append('\n');
     return text.toString();
   }

@@ -123,18 +123,16 @@ public final class Confirming {
           .forEach(trap -> obstacles.add("a fault " + trap.words() + " needs local or docker"));
     }
     scenario.steps().stream()
-        .filter(
-            step ->
-                !isOfCommands()
-                    && (step instanceof WalkStep.Recreate
-                        || (step.action() instanceof WalkStep.Out out
-                            && out.way() == WalkStep.Way.VANISH)))
-        .forEach(
-            step ->
-                obstacles.add(
-                    "outside of the simulator, '"
-                        + StepText.of(step)
-                        + "' needs tests or test commands"));
+        .filter(step ->
+            !isOfCommands()
+                && (step instanceof WalkStep.Recreate
+                    || (step.action() instanceof WalkStep.Out out
+                        && out.way() == WalkStep.Way.VANISH)))
+        .forEach(step ->
+            obstacles.add(
+                "outside of the simulator, '"
+                    + StepText.of(step)
+                    + "' needs tests or test commands"));
     if (isOfCommands() && replayPlan.standstill().isPresent()) {
       obstacles.add("without a client, nothing can watch for " + failure().kind());
     }
@@ -282,10 +280,9 @@ public final class Confirming {
     Optional<String> seen = seen(result, replay);
     hurries ^= seen.isEmpty();
     String words =
-        seen.or(
-                () ->
-                    Failure.of(result.violations(), result.verdict())
-                        .map(other -> "Another failure: " + other.words()))
+        seen.or(() ->
+                Failure.of(result.violations(), result.verdict())
+                    .map(other -> "Another failure: " + other.words()))
             .or(() -> replay.standstill().map(other -> "For another reason, " + other.words()))
             .orElse(result.verdict().reason().replace(RealReplay.NEVER_VALID, "").strip());
     return new Tried(

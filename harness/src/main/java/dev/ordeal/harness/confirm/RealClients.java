@@ -108,29 +108,27 @@ final class RealClients {
       List<Integer> real, int turn, Move.Call call, Operation operation, long since) {
     int thread = real.get(turn % real.size());
     return invoke(thread, operation)
-        .thenCompose(
-            outcome -> {
-              if (outcome == EventType.OK) {
-                anySucceeded = true;
-                return CompletableFuture.completedFuture(OptionalInt.of(thread % threads));
-              }
-              long waited = System.nanoTime() - since;
-              boolean again =
-                  call.isRepeatable()
-                      ? waited < RealReplay.TIMEOUT_NANOS
-                      : outcome == EventType.FAIL && waited < REFUSALS_NANOS;
-              return again && call.success().isPresent()
-                  ? CompletableFuture.runAsync(() -> {}, SOON)
-                      .thenCompose(
-                          later ->
-                              attempt(
-                                  real,
-                                  turn + 1,
-                                  call,
-                                  next(operation, outcome, otherValue::incrementAndGet),
-                                  since))
-                  : CompletableFuture.completedFuture(OptionalInt.empty());
-            });
+        .thenCompose(outcome -> {
+          if (outcome == EventType.OK) {
+            anySucceeded = true;
+            return CompletableFuture.completedFuture(OptionalInt.of(thread % threads));
+          }
+          long waited = System.nanoTime() - since;
+          boolean again =
+              call.isRepeatable()
+                  ? waited < RealReplay.TIMEOUT_NANOS
+                  : outcome == EventType.FAIL && waited < REFUSALS_NANOS;
+          return again && call.success().isPresent()
+              ? CompletableFuture.runAsync(() -> {}, SOON)
+                  .thenCompose(later ->
+                      attempt(
+                          real,
+                          turn + 1,
+                          call,
+                          next(operation, outcome, otherValue::incrementAndGet),
+                          since))
+              : CompletableFuture.completedFuture(OptionalInt.empty());
+        });
   }
 
   /**

@@ -41,10 +41,9 @@ final class RealCommandSteps {
   static List<String> differences(List<WalkStep> simulated) {
     return simulated.stream()
         .filter(step -> !withoutPower(step).equals(step) || step instanceof WalkStep.AtEvent)
-        .map(
-            step ->
-                "'%s' became '%s'"
-                    .formatted(StepText.of(step), StepText.of(withoutPower(step.action()))))
+        .map(step ->
+            "'%s' became '%s'"
+                .formatted(StepText.of(step), StepText.of(withoutPower(step.action()))))
         .toList();
   }
 

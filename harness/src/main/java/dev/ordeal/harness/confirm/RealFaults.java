@@ -83,11 +83,10 @@ final class RealFaults {
         cluster ->
             fault
                 .inject(cluster)
-                .thenApply(
-                    seen -> {
-                      listener.accept(seen);
-                      return seen;
-                    }),
+                .thenApply(seen -> {
+                  listener.accept(seen);
+                  return seen;
+                }),
         fault::heal);
   }
 
@@ -99,11 +98,10 @@ final class RealFaults {
         cluster ->
             cluster
                 .pause(nodes)
-                .thenCompose(
-                    paused ->
-                        paused.status() == Status.INSTALLED
-                            ? CompletableFuture.completedFuture(paused)
-                            : fault.inject(cluster)),
+                .thenCompose(paused ->
+                    paused.status() == Status.INSTALLED
+                        ? CompletableFuture.completedFuture(paused)
+                        : fault.inject(cluster)),
         cluster -> fault.inject(cluster).thenCombine(fault.heal(cluster), RealFaults::both));
   }
 

@@ -305,12 +305,11 @@ final class RealReplay implements Director {
   /** Returns whether a thread is blocked in a trap whose fault is this move. */
   private boolean isTrapAt(int number) {
     return armed().stream()
-        .anyMatch(
-            each ->
-                each.hold().isTrap()
-                    && each.hold().first() <= number
-                    && number <= each.hold().last()
-                    && each.reachedAt().isPresent());
+        .anyMatch(each ->
+            each.hold().isTrap()
+                && each.hold().first() <= number
+                && number <= each.hold().last()
+                && each.reachedAt().isPresent());
   }
 
   /**
@@ -362,12 +361,11 @@ final class RealReplay implements Director {
       atLeader
           .remove(call)
           .getNow(OptionalInt.empty())
-          .ifPresent(
-              thread ->
-                  lead(
-                      call.success().orElseThrow().node(),
-                      mapping.node(thread),
-                      call.equals(moves.get(0))));
+          .ifPresent(thread ->
+              lead(
+                  call.success().orElseThrow().node(),
+                  mapping.node(thread),
+                  call.equals(moves.get(0))));
     }
   }
 
@@ -403,11 +401,10 @@ final class RealReplay implements Director {
     pending.add(
         new Made(
             move,
-            done.thenApply(
-                observed -> {
-                  over.forEach(each -> threads.orElseThrow().release(each));
-                  return System.nanoTime();
-                })));
+            done.thenApply(observed -> {
+              over.forEach(each -> threads.orElseThrow().release(each));
+              return System.nanoTime();
+            })));
   }
 
   private FaultInjection real(FaultInjection fault) {
@@ -463,13 +460,12 @@ final class RealReplay implements Director {
     pending.add(
         new Made(
             call,
-            succeeded.thenApply(
-                ok -> {
-                  if (!ok) {
-                    differences.add(node + " served no " + call.operation().f());
-                  }
-                  return System.nanoTime();
-                })));
+            succeeded.thenApply(ok -> {
+              if (!ok) {
+                differences.add(node + " served no " + call.operation().f());
+              }
+              return System.nanoTime();
+            })));
   }
 
   /**

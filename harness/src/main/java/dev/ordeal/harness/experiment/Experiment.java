@@ -109,12 +109,11 @@ public final class Experiment {
     Map<String, Object> before = options(plan);
     List<String> words = new ArrayList<>();
     options(control)
-        .forEach(
-            (name, value) -> {
-              if (!value.equals(before.get(name))) {
-                words.add(name + " " + value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!value.equals(before.get(name))) {
+            words.add(name + " " + value);
+          }
+        });
     return words.isEmpty() ? "the same trials" : String.join(", ", words);
   }
 

@@ -154,15 +154,14 @@ public record ExperimentFile(
     for (Metric metric : Metric.values()) {
       fields
           .optional(metric.word())
-          .ifPresent(
-              bounds -> {
-                Condition condition = condition(metric, bounds);
-                if (condition.contradictory()) {
-                  problems.put(bounds, "'at-least' is above 'at-most'");
-                } else if (condition.in() instanceof Condition.Difference && !controlled) {
-                  problems.put(bounds, "'in: difference' needs a control group: 'control'");
-                }
-              });
+          .ifPresent(bounds -> {
+            Condition condition = condition(metric, bounds);
+            if (condition.contradictory()) {
+              problems.put(bounds, "'at-least' is above 'at-most'");
+            } else if (condition.in() instanceof Condition.Difference && !controlled) {
+              problems.put(bounds, "'in: difference' needs a control group: 'control'");
+            }
+          });
     }
     return problems;
   }
@@ -212,10 +211,9 @@ public record ExperimentFile(
    *     position
    */
   TrialPlan plan(Registry registry, Path store) {
-    contradictions.forEach(
-        (bounds, problem) -> {
-          throw bounds.wrong(problem);
-        });
+    contradictions.forEach((bounds, problem) -> {
+      throw bounds.wrong(problem);
+    });
     return trials.plan(registry, store, name);
   }
 

@@ -78,9 +78,8 @@ final class ExperimentPage {
       add(values, "Repetition " + each.number(), metric, condition.value(each));
       if (!(condition.in() instanceof Condition.Difference)) {
         each.control()
-            .ifPresent(
-                other ->
-                    add(control, "Control of " + each.number(), metric, condition.value(other)));
+            .ifPresent(other ->
+                add(control, "Control of " + each.number(), metric, condition.value(other)));
       }
     }
     if (values.isEmpty()) {
@@ -98,10 +97,8 @@ final class ExperimentPage {
         marks(values, at, condition),
         marks(control, at, condition),
         Arrays.stream(limits)
-            .mapToObj(
-                limit ->
-                    new ValuePlot.Mark(
-                        at.applyAsDouble(limit), false, "limit " + metric.bound(limit)))
+            .mapToObj(limit ->
+                new ValuePlot.Mark(at.applyAsDouble(limit), false, "limit " + metric.bound(limit)))
             .toList(),
         metric.words(all.getMin()),
         metric.words(all.getMax()));
@@ -116,12 +113,11 @@ final class ExperimentPage {
   private static List<ValuePlot.Mark> marks(
       Map<String, Double> values, DoubleUnaryOperator at, Condition condition) {
     return values.entrySet().stream()
-        .map(
-            each ->
-                new ValuePlot.Mark(
-                    at.applyAsDouble(each.getValue()),
-                    !condition.isMetBy(each.getValue()),
-                    each.getKey()))
+        .map(each ->
+            new ValuePlot.Mark(
+                at.applyAsDouble(each.getValue()),
+                !condition.isMetBy(each.getValue()),
+                each.getKey()))
         .toList();
   }
 
@@ -148,10 +144,8 @@ final class ExperimentPage {
     rows.add(repetition(name, result, repetition, metrics));
     repetition
         .control()
-        .ifPresent(
-            control ->
-                rows.add(
-                    repetition("Control of " + repetition.number(), result, control, metrics)));
+        .ifPresent(control ->
+            rows.add(repetition("Control of " + repetition.number(), result, control, metrics)));
     return rows;
   }
 

@@ -59,22 +59,20 @@ record Comparison(List<PerformanceRegression> regressions, Set<String> configura
     now.trials().forEach(trial -> labels.putIfAbsent(trial.settings(), trial.configuration()));
     List<PerformanceRegression> regressions = new ArrayList<>();
     Set<String> configurations = new HashSet<>();
-    labels.forEach(
-        (settings, label) -> {
-          for (Metric metric : Metric.values()) {
-            OptionalDouble value = median(now, settings, metric);
-            double[] usual =
-                recent.stream()
-                    .map(night -> median(night, settings, metric))
-                    .flatMapToDouble(OptionalDouble::stream)
-                    .toArray();
-            if (value.isPresent() && usual.length >= rule.atLeast()) {
-              configurations.add(settings);
-              regression(rule, label, metric, value.getAsDouble(), usual)
-                  .ifPresent(regressions::add);
-            }
-          }
-        });
+    labels.forEach((settings, label) -> {
+      for (Metric metric : Metric.values()) {
+        OptionalDouble value = median(now, settings, metric);
+        double[] usual =
+            recent.stream()
+                .map(night -> median(night, settings, metric))
+                .flatMapToDouble(OptionalDouble::stream)
+                .toArray();
+        if (value.isPresent() && usual.length >= rule.atLeast()) {
+          configurations.add(settings);
+          regression(rule, label, metric, value.getAsDouble(), usual).ifPresent(regressions::add);
+        }
+      }
+    });
     return new Comparison(regressions, configurations);
   }
 

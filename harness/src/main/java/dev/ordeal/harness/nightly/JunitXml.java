@@ -49,30 +49,24 @@ public final class JunitXml {
     page.directory()
         .write(
             page.path().resolveSibling("junit.xml"),
-            document(
-                xml ->
-                    search(
-                        xml,
-                        page.search(),
-                        page.search().subject(),
-                        page.directory().started(),
-                        0)));
+            document(xml ->
+                search(
+                    xml, page.search(), page.search().subject(), page.directory().started(), 0)));
   }
 
   static String of(NightResult night) {
-    return document(
-        xml -> {
-          suite(xml, night);
-          for (int i = 0; i < night.searches().size(); i++) {
-            SearchRecord search = night.searches().get(i).search();
-            search(
-                xml,
-                search,
-                night.plan().file().name() + ".search " + search.name(),
-                night.started(),
-                i + 1);
-          }
-        });
+    return document(xml -> {
+      suite(xml, night);
+      for (int i = 0; i < night.searches().size(); i++) {
+        SearchRecord search = night.searches().get(i).search();
+        search(
+            xml,
+            search,
+            night.plan().file().name() + ".search " + search.name(),
+            night.started(),
+            i + 1);
+      }
+    });
   }
 
   private static String document(Suites suites) {
@@ -248,14 +242,13 @@ public final class JunitXml {
   private static Stream<Case> ofCall(CallRow call, SearchRecord search) {
     return call.attempts().stream()
         .filter(CallRow.Attempt::wasBroken)
-        .map(
-            attempt ->
-                new Case(
-                    call.title() + ": " + attempt.fault().heading(),
-                    element(attempt.state(), search),
-                    attempt.text(),
-                    attempt.finding(),
-                    attempt.finding()));
+        .map(attempt ->
+            new Case(
+                call.title() + ": " + attempt.fault().heading(),
+                element(attempt.state(), search),
+                attempt.text(),
+                attempt.finding(),
+                attempt.finding()));
   }
 
   private static Case ofOverlaps(OverlapRow row, SearchRecord search) {
@@ -350,15 +343,14 @@ public final class JunitXml {
   private static String possible(String text) {
     StringBuilder possible = new StringBuilder(text.length());
     text.codePoints()
-        .map(
-            code ->
-                code == '\t'
-                        || code == '\n'
-                        || (code >= 0x20 && code <= 0xd7ff)
-                        || (code >= 0xe000 && code <= 0xfffd)
-                        || code >= 0x10000
-                    ? code
-                    : 0xfffd)
+        .map(code ->
+            code == '\t'
+                    || code == '\n'
+                    || (code >= 0x20 && code <= 0xd7ff)
+                    || (code >= 0xe000 && code <= 0xfffd)
+                    || code >= 0x10000
+                ? code
+                : 0xfffd)
         .forEach(possible::appendCodePoint);
     return possible.toString();
   }

@@ -158,9 +158,8 @@ public final class MergedNight {
         parts.add(
             part.search().seenFrom(directory.pathTo(shard.night().resolve(part.directory()))));
       }
-      missing.forEach(
-          each ->
-              parts.add(SearchRecord.notRun(name, List.of("shard " + each + " has no results"))));
+      missing.forEach(each ->
+          parts.add(SearchRecord.notRun(name, List.of("shard " + each + " has no results"))));
       SearchPage page =
           new SearchPage(parts.stream().reduce(SearchRecord::plus).orElseThrow(), directory);
       page.write();
@@ -373,12 +372,11 @@ public final class MergedNight {
 
   private static long longest(List<ShardRun> shards) {
     return shards.stream()
-            .mapToLong(
-                shard ->
-                    shard.record().trials().stream().mapToLong(NightRecord.Entry::tookMillis).sum()
-                        + shard.record().searches().stream()
-                            .mapToLong(each -> each.search().millis())
-                            .sum())
+            .mapToLong(shard ->
+                shard.record().trials().stream().mapToLong(NightRecord.Entry::tookMillis).sum()
+                    + shard.record().searches().stream()
+                        .mapToLong(each -> each.search().millis())
+                        .sum())
             .max()
             .orElse(0)
         * MILLI;

@@ -42,12 +42,11 @@ final class NightPage {
                     .toList()),
             night.command(),
             night.searches().stream()
-                .map(
-                    each ->
-                        SearchEntry.of(
-                            each.search(),
-                            each.directory().isEmpty() ? null : each.directory() + "/index.html",
-                            ""))
+                .map(each ->
+                    SearchEntry.of(
+                        each.search(),
+                        each.directory().isEmpty() ? null : each.directory() + "/index.html",
+                        ""))
                 .toList()));
   }
 

@@ -61,10 +61,9 @@ record NightSearch(
     fields
         .optional("on")
         .filter(on -> !List.of("sim", "docker").contains(on.text()))
-        .ifPresent(
-            on -> {
-              throw on.wrong("expected sim or docker");
-            });
+        .ifPresent(on -> {
+          throw on.wrong("expected sim or docker");
+        });
     return new NightSearch(
         fields.optional("name").map(NightFile::name),
         fields,
@@ -148,10 +147,9 @@ record NightSearch(
                 word("share"),
                 word("context"));
         return word("kubernetes")
-            .map(
-                files ->
-                    KubernetesTarget.space(
-                        files, word("port").stream().toList(), options, registry, host, settings))
+            .map(files ->
+                KubernetesTarget.space(
+                    files, word("port").stream().toList(), options, registry, host, settings))
             .orElseGet(() -> options.onDocker(registry, host, settings));
       }
       if (word("command").or(() -> word("share")).isPresent()) {

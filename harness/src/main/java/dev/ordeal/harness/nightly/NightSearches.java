@@ -208,11 +208,10 @@ final class NightSearches {
             entry.stopAfter(),
             entry
                 .threads()
-                .orElseGet(
-                    () ->
-                        RealStack.hostOf(search.space.target()).isPresent()
-                            ? SearchPlan.ANY_THREADS
-                            : SimEnvironment.threads(search.space.target()))),
+                .orElseGet(() ->
+                    RealStack.hostOf(search.space.target()).isPresent()
+                        ? SearchPlan.ANY_THREADS
+                        : SimEnvironment.threads(search.space.target()))),
         SearchPlan.Ending.BUDGET,
         shard.number(),
         shard.count(),

@@ -59,11 +59,10 @@ final class NightSummary {
     RecoveryTable table = new RecoveryTable(search.recovery());
     List<String> rows =
         table.rows().stream()
-            .map(
-                row ->
-                    row.stream()
-                        .map(NightSummary::text)
-                        .collect(Collectors.joining(" | ", "| ", " |\n")))
+            .map(row ->
+                row.stream()
+                    .map(NightSummary::text)
+                    .collect(Collectors.joining(" | ", "| ", " |\n")))
             .toList();
     out.append("### ")
         .append(text(search.subject()))
@@ -104,26 +103,22 @@ final class NightSummary {
     }
     search.failures().stream()
         .limit(ROWS_MAX)
-        .forEach(
-            each ->
-                out.append(
-                    "| **%s** | %s | %s | %s | %s |\n"
-                        .formatted(
-                            each.state().word(),
-                            text(each.title()),
-                            text(each.needs()),
-                            each.trials(),
-                            text(each.words()))));
+        .forEach(each ->
+            out.append(
+                "| **%s** | %s | %s | %s | %s |\n"
+                    .formatted(
+                        each.state().word(),
+                        text(each.title()),
+                        text(each.needs()),
+                        each.trials(),
+                        text(each.words()))));
     more(out, search.failures().size());
     search.notes().forEach(note -> out.append('\n').append(text(note)).append('\n'));
     outcome
         .page(night.directory())
         .flatMap(page -> search.acceptCommand(page.directory()))
-        .ifPresent(
-            command ->
-                out.append("\nTo accept the new failures:\n\n```\n")
-                    .append(command)
-                    .append("\n```\n"));
+        .ifPresent(command ->
+            out.append("\nTo accept the new failures:\n\n```\n").append(command).append("\n```\n"));
   }
 
   private static void list(StringBuilder out, String title, List<String> lines) {
@@ -153,14 +148,13 @@ final class NightSummary {
     Map<String, List<TrialOutcome>> configurations = night.configurations();
     configurations.entrySet().stream()
         .limit(ROWS_MAX)
-        .forEach(
-            configuration -> {
-              ConfigurationSummary figures = ConfigurationSummary.of(configuration.getValue());
-              out.append("| ").append(text(configuration.getKey())).append(" | ");
-              out.append(figures.run()).append(" of ").append(figures.trials()).append(" | ");
-              out.append(figures.valid()).append(" | ").append(figures.throughput());
-              out.append(" | ").append(figures.recovery()).append(" |\n");
-            });
+        .forEach(configuration -> {
+          ConfigurationSummary figures = ConfigurationSummary.of(configuration.getValue());
+          out.append("| ").append(text(configuration.getKey())).append(" | ");
+          out.append(figures.run()).append(" of ").append(figures.trials()).append(" | ");
+          out.append(figures.valid()).append(" | ").append(figures.throughput());
+          out.append(" | ").append(figures.recovery()).append(" |\n");
+        });
     more(out, configurations.size());
   }
 

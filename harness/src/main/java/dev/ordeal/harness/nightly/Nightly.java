@@ -156,11 +156,8 @@ public final class Nightly {
     List<String> otherShards =
         known.stream()
             .filter(each -> !options.shard().holds(each.slot()))
-            .map(
-                each ->
-                    each.trial().words()
-                        + ": shard "
-                        + Shard.of(each.slot(), options.shard().count()))
+            .map(each ->
+                each.trial().words() + ": shard " + Shard.of(each.slot(), options.shard().count()))
             .toList();
     List<NightRecord> earlier = earlier(nights.list(file.name()), options.shard(), notes);
     RunDirectory directory = nights.create(file.name(), started);
@@ -267,28 +264,27 @@ public final class Nightly {
     if (!outcome.failed() && !passed) {
       return;
     }
-    regressions.change(
-        before -> {
-          List<Regression> after = new ArrayList<>();
-          boolean known = false;
-          for (Regression each : before) {
-            if (!each.trial().same(outcome.trial())) {
-              after.add(each);
-            } else if (outcome.failed()) {
-              known = true;
-              after.add(each.failedAgain(outcome));
-            } else if (each.kind().equals("error") || each.passed() + 1 >= file.keepNights()) {
-              fixed.add(outcome.trial().words());
-            } else {
-              after.add(each.passedOnceMore());
-            }
-          }
-          if (outcome.failed() && !known) {
-            String today = LocalDate.ofInstant(started, ZoneOffset.UTC).toString();
-            after.add(regression(outcome, today));
-          }
-          return after;
-        });
+    regressions.change(before -> {
+      List<Regression> after = new ArrayList<>();
+      boolean known = false;
+      for (Regression each : before) {
+        if (!each.trial().same(outcome.trial())) {
+          after.add(each);
+        } else if (outcome.failed()) {
+          known = true;
+          after.add(each.failedAgain(outcome));
+        } else if (each.kind().equals("error") || each.passed() + 1 >= file.keepNights()) {
+          fixed.add(outcome.trial().words());
+        } else {
+          after.add(each.passedOnceMore());
+        }
+      }
+      if (outcome.failed() && !known) {
+        String today = LocalDate.ofInstant(started, ZoneOffset.UTC).toString();
+        after.add(regression(outcome, today));
+      }
+      return after;
+    });
   }
 
   private static Regression regression(TrialOutcome outcome, String since) {

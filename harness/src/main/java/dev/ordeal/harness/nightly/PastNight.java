@@ -116,23 +116,20 @@ public record PastNight(
       trials.computeIfAbsent(trial.configuration(), label -> new ArrayList<>()).add(trial);
     }
     SortedMap<String, WorstTrial> worst = new TreeMap<>();
-    trials.forEach(
-        (label, all) -> {
-          NightRecord.Entry first =
-              Collections.min(all, Comparator.comparing(NightRecord.Entry::kind));
-          Optional<Path> run =
-              first.run().isEmpty()
-                  ? Optional.empty()
-                  : Optional.of(directory.path().resolve(first.run()).normalize());
-          worst.put(label, new WorstTrial(first.kind(), first.reason(), all.size(), run));
-        });
+    trials.forEach((label, all) -> {
+      NightRecord.Entry first = Collections.min(all, Comparator.comparing(NightRecord.Entry::kind));
+      Optional<Path> run =
+          first.run().isEmpty()
+              ? Optional.empty()
+              : Optional.of(directory.path().resolve(first.run()).normalize());
+      worst.put(label, new WorstTrial(first.kind(), first.reason(), all.size(), run));
+    });
     record
         .searches()
-        .forEach(
-            each ->
-                worst.put(
-                    "search " + each.search().name(),
-                    new WorstTrial(each.kind(), each.search().summary(), 1, Optional.empty())));
+        .forEach(each ->
+            worst.put(
+                "search " + each.search().name(),
+                new WorstTrial(each.kind(), each.search().summary(), 1, Optional.empty())));
     return worst;
   }
 

@@ -43,13 +43,12 @@ public final class ShardVariables {
         SCHEDULERS.stream()
             .filter(each -> variables.containsKey(each.index()))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "no shard without one of the variables "
-                            + SCHEDULERS.stream()
-                                .map(Scheduler::index)
-                                .collect(Collectors.joining(", "))));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "no shard without one of the variables "
+                        + SCHEDULERS.stream()
+                            .map(Scheduler::index)
+                            .collect(Collectors.joining(", "))));
     String count =
         text.equals(AUTO) ? variables.get(scheduler.count()) : text.substring(AUTO.length() + 1);
     if (count == null) {

@@ -22,13 +22,12 @@ final class ExperimentListPage {
     String tone =
         experiment
             .outcome()
-            .map(
-                outcome ->
-                    switch (outcome) {
-                      case PASSED -> "good";
-                      case FAILED -> "bad";
-                      case UNKNOWN -> "doubtful";
-                    })
+            .map(outcome ->
+                switch (outcome) {
+                  case PASSED -> "good";
+                  case FAILED -> "bad";
+                  case UNKNOWN -> "doubtful";
+                })
             .orElse("none");
     return new ExperimentEntry(
         name,

@@ -101,9 +101,8 @@ final class NightlyTrendsPage {
         worst
             .run()
             .filter(run -> run.getNameCount() > 2)
-            .map(
-                run ->
-                    "/run/" + UrlPath.link(run.subpath(run.getNameCount() - 2, run.getNameCount())))
+            .map(run ->
+                "/run/" + UrlPath.link(run.subpath(run.getNameCount() - 2, run.getNameCount())))
             .orElse(null);
     String title =
         TIME.format(night.directory().started())

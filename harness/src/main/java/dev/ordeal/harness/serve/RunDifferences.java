@@ -39,10 +39,8 @@ final class RunDifferences {
     Set<String> names = new LinkedHashSet<>();
     known.forEach(facts -> names.addAll(facts.keySet()));
     names.removeAll(SHOWN_ANYWAY);
-    names.removeIf(
-        name ->
-            known.stream()
-                .allMatch(each -> Objects.equals(each.get(name), known.get(0).get(name))));
+    names.removeIf(name ->
+        known.stream().allMatch(each -> Objects.equals(each.get(name), known.get(0).get(name))));
     List<String> ordered = new ArrayList<>(names);
     ordered.sort(Comparator.comparing(name -> !name.startsWith("Target")));
     for (int i = 0; i < runs.size(); i++) {

@@ -66,11 +66,10 @@ final class UrlQuery {
   String link() {
     String all =
         values.entrySet().stream()
-            .flatMap(
-                each ->
-                    each.getValue().stream()
-                        .filter(value -> !value.isEmpty())
-                        .map(value -> encoded(each.getKey()) + "=" + encoded(value)))
+            .flatMap(each ->
+                each.getValue().stream()
+                    .filter(value -> !value.isEmpty())
+                    .map(value -> encoded(each.getKey()) + "=" + encoded(value)))
             .collect(Collectors.joining("&"));
     return "?" + all;
   }

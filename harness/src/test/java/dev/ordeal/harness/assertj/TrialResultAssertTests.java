@@ -62,7 +62,8 @@ class TrialResultAssertTests {
             invalid: %s
             Seed: 1
             To run it again: mvn test -Dordeal.seed=1
-            Report: %s"""
+            Report: %s\
+            """
                 .formatted(
                     invalid.reason().replace(". Inside: ", ".\nInside: ")
                         + "\n"

@@ -27,13 +27,13 @@ class ActionCommandTests {
       delimiter = '|',
       textBlock =
           """
-    explore --nemesis=walk,action:snapshot             | lacks the action 'snapshot': it has upgrade, rollback, compact
-    explore --nemesis=walk,action:members              | lacks the action 'members'
-    explore --nemesis=action:compact                   | add 'walk' to --nemesis
-    explore --nemesis=walk,action --set=actions=false  | actions=false turns off
-    test --on=sim --nemesis=kill,action:upgrade        | steps of a walk
-    test --on=sim --nemesis=walk,action:rollback       | needs the action 'upgrade'
-    """)
+          explore --nemesis=walk,action:snapshot             | lacks the action 'snapshot': it has upgrade, rollback, compact
+          explore --nemesis=walk,action:members              | lacks the action 'members'
+          explore --nemesis=action:compact                   | add 'walk' to --nemesis
+          explore --nemesis=walk,action --set=actions=false  | actions=false turns off
+          test --on=sim --nemesis=kill,action:upgrade        | steps of a walk
+          test --on=sim --nemesis=walk,action:rollback       | needs the action 'upgrade'
+          """)
   void an_impossible_action_is_refused_by_name(String command, String why) throws IOException {
     Result result = ordeal(command + " --target=" + VersionedFile.write(folder, "plain", "plain"));
 
@@ -48,9 +48,9 @@ class ActionCommandTests {
       delimiter = '|',
       textBlock =
           """
-    plain    | forgets  | upgrade n1          | the old version passes
-    in-place | in-place | maintain compact n1 | the old version fails too
-    """)
+          plain    | forgets  | upgrade n1          | the old version passes
+          in-place | in-place | maintain compact n1 | the old version fails too
+          """)
   void a_search_finds_a_planted_weakness_and_real_processes_confirm_it(
       String first, String next, String step, String withoutUpgrade) throws IOException {
     Needs.jdk25(SimulatorJvm::find);

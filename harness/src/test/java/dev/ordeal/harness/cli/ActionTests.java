@@ -73,10 +73,8 @@ class ActionTests {
     values.put("runner.temp", directory.resolve("temp").toString());
     values.put("steps.jdk.outputs.path", directory.resolve("jdk").toString());
     ((Map<?, ?>) action().get("inputs"))
-        .forEach(
-            (name, input) ->
-                values.put(
-                    "inputs." + name, Objects.toString(((Map<?, ?>) input).get("default"), "")));
+        .forEach((name, input) ->
+            values.put("inputs." + name, Objects.toString(((Map<?, ?>) input).get("default"), "")));
     inputs.forEach((name, value) -> values.put("inputs." + name, value));
     return EXPRESSION
         .matcher(text.toString())
@@ -294,8 +292,7 @@ class ActionTests {
   @Test
   void other_actions_are_pinned_by_commit() throws Exception {
     assertThat(steps().stream().filter(step -> step.containsKey("uses")))
-        .allSatisfy(
-            step ->
-                assertThat(step.get("uses").toString()).matches("actions/[a-z-]+@[0-9a-f]{40}"));
+        .allSatisfy(step ->
+            assertThat(step.get("uses").toString()).matches("actions/[a-z-]+@[0-9a-f]{40}"));
   }
 }

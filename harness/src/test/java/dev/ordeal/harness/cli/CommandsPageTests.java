@@ -30,15 +30,14 @@ class CommandsPageTests {
     add(page, "ordeal", ordeal);
     ordeal
         .getSubcommands()
-        .forEach(
-            (name, command) -> {
-              if (!name.equals("help")) {
-                add(page, "ordeal " + name, command);
-                command
-                    .getSubcommands()
-                    .forEach((inner, each) -> add(page, "ordeal " + name + " " + inner, each));
-              }
-            });
+        .forEach((name, command) -> {
+          if (!name.equals("help")) {
+            add(page, "ordeal " + name, command);
+            command
+                .getSubcommands()
+                .forEach((inner, each) -> add(page, "ordeal " + name + " " + inner, each));
+          }
+        });
     if (Boolean.getBoolean("docs.rewrite")) {
       Files.writeString(PAGE, page);
     }

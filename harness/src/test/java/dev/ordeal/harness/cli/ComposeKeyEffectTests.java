@@ -25,10 +25,10 @@ class ComposeKeyEffectTests {
         Files.writeString(
             folder.resolve("compose.yml"),
             """
-  services:
-    app: {image: 'debian:bookworm-slim', command: sleep 999, %s}
-    other: {image: 'debian:bookworm-slim', command: [sh, -c, 'trap "touch /v/usr1; exit" USR1; echo >>/v/starts; sleep 3; touch /v/up; sleep 999 & wait'], volumes: [/v], environment: {B: 1}, %s}
-  """
+            services:
+              app: {image: 'debian:bookworm-slim', command: sleep 999, %s}
+              other: {image: 'debian:bookworm-slim', command: [sh, -c, 'trap "touch /v/usr1; exit" USR1; echo >>/v/starts; sleep 3; touch /v/up; sleep 999 & wait'], volumes: [/v], environment: {B: 1}, %s}
+            """
                 .formatted(ofApp, ofOther));
     Path steps =
         Files.writeString(
@@ -44,16 +44,16 @@ class ComposeKeyEffectTests {
       quoteCharacter = '~',
       textBlock =
           """
-  <env_file: a.env>             @ ~~                        @ [ $A ]
-  <extends: {service: other}>   @ ~~                        @ [ $B ]
-  <links: ['other:alias']>      @ ~~                        @ getent hosts alias
-  <network_mode: none>          @ ~~                        @ ! getent hosts other
-  <volumes_from: [other]>       @ ~~                        @ ls /v/up
-  ~~                            @ <container_name: named>   @ getent hosts named
-  ~~                            @ <scale: 2>                @ [ $(getent hosts other | wc -l) = 2 ]
-  volumes_from: [other]         @ <stop_signal: SIGUSR1>    @ [ $(wc -l </v/starts) = 1 ] || ls /v/usr1
-  depends_on: {other: {condition: service_healthy}} @ healthcheck: {test: ls /v/up, interval: 1s, retries: 1, <start_period: 9s>} @ true
-  """)
+          <env_file: a.env>             @ ~~                        @ [ $A ]
+          <extends: {service: other}>   @ ~~                        @ [ $B ]
+          <links: ['other:alias']>      @ ~~                        @ getent hosts alias
+          <network_mode: none>          @ ~~                        @ ! getent hosts other
+          <volumes_from: [other]>       @ ~~                        @ ls /v/up
+          ~~                            @ <container_name: named>   @ getent hosts named
+          ~~                            @ <scale: 2>                @ [ $(getent hosts other | wc -l) = 2 ]
+          volumes_from: [other]         @ <stop_signal: SIGUSR1>    @ [ $(wc -l </v/starts) = 1 ] || ls /v/usr1
+          depends_on: {other: {condition: service_healthy}} @ healthcheck: {test: ls /v/up, interval: 1s, retries: 1, <start_period: 9s>} @ true
+          """)
   void a_key_takes_effect(String ofApp, String ofOther, String test) throws IOException {
     TestEngine.engine();
     assertThat(run(ofApp.replaceAll("[<>]", ""), ofOther.replaceAll("[<>]", ""), test))

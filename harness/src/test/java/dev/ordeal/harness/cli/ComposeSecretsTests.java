@@ -62,11 +62,10 @@ class ComposeSecretsTests {
       List<Path> files = all.filter(Files::isRegularFile).toList();
       assertThat(files)
           .anyMatch(file -> file.endsWith(stored))
-          .allSatisfy(
-              file ->
-                  assertThat((file + Files.readString(file, ISO_8859_1)).lines())
-                      .filteredOn(text -> text.matches("(?is).*madeup.*"))
-                      .isEmpty());
+          .allSatisfy(file ->
+              assertThat((file + Files.readString(file, ISO_8859_1)).lines())
+                  .filteredOn(text -> text.matches("(?is).*madeup.*"))
+                  .isEmpty());
     }
   }
 

@@ -75,12 +75,12 @@ class DiagnosisTests {
       delimiter = '|',
       textBlock =
           """
-  subscribe 0   | --nemesis=kill --seeds=5                                                | 1 | web keeps 1 connection open that db no longer knows about
-  poll strictly | --nemesis=kill --seeds=3                                                | 1 | No route to host
-  ping 5000     | --nemesis=partition --seeds=1                                           | 1 | Connection timed out
-  drain 15      | --nemesis=action:restart --services=web --seeds=1                       | 1 | found a stale lock
-  drain 5       | --nemesis=action:restart --services=web --seeds=2 --set=no-downtime=true | 2 | No request was under way
-  """)
+          subscribe 0   | --nemesis=kill --seeds=5                                                | 1 | web keeps 1 connection open that db no longer knows about
+          poll strictly | --nemesis=kill --seeds=3                                                | 1 | No route to host
+          ping 5000     | --nemesis=partition --seeds=1                                           | 1 | Connection timed out
+          drain 15      | --nemesis=action:restart --services=web --seeds=1                       | 1 | found a stale lock
+          drain 5       | --nemesis=action:restart --services=web --seeds=2 --set=no-downtime=true | 2 | No request was under way
+          """)
   void each_bug_has_its_own_evidence(String job, String options, int exitCode, String words)
       throws IOException {
     Result result = explore("sim", "perl /service.pl " + job, options);

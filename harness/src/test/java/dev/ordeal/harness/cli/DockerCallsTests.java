@@ -169,7 +169,8 @@ class DockerCallsTests {
             perl(
                 """
                 $s = IO::Socket::INET->new(LocalPort => 8000, Listen => 9, ReuseAddr => 1);
-                while ($c = $s->accept) { sysread $c, $_, 999; print $c "HTTP/1.1 200 OK\\r\\n\\r\\n"; close $c }"""));
+                while ($c = $s->accept) { sysread $c, $_, 999; print $c "HTTP/1.1 200 OK\\r\\n\\r\\n"; close $c }\
+                """));
 
     assertEnds(result, 2, "no call is broken, since the tests cause no call from");
   }
@@ -183,7 +184,8 @@ class DockerCallsTests {
                 """
                 $s = IO::Socket::INET->new(LocalPort => 8080, Listen => 9, ReuseAddr => 1); $SIG{PIPE} = "IGNORE";
                 while ($c = $s->accept) { while (<$c>) {
-                if (/^GET/) { print $c $c->peerhost, "\\n" } else { print $c "x" x 1e6 for 1 .. 1000; last } } close $c }""");
+                if (/^GET/) { print $c $c->peerhost, "\\n" } else { print $c "x" x 1e6 for 1 .. 1000; last } } close $c }\
+                """);
     String front =
         perl(
             """
@@ -191,7 +193,8 @@ class DockerCallsTests {
             while ($c = $s->accept) { sysread $c, $line, 999; $n = 0; $ok = $d = IO::Socket::INET->new("store:8080");
             if ($ok && $line =~ /^PUT/) { $ok &&= print($d "GET\\n") && <$d> eq $d->sockhost . "\\n" for 1 .. 10000 }
             elsif ($ok) { print $d "SCAN\\n"; $n += $r while $r = sysread $d, $_, 1e6; $ok = $n == 1e9 }
-            undef $d; print $c "HTTP/1.1 ", $ok ? 200 : 502, " OK\\r\\n\\r\\n"; close $c }""");
+            undef $d; print $c "HTTP/1.1 ", $ok ? 200 : 502, " OK\\r\\n\\r\\n"; close $c }\
+            """);
     Path patient =
         Files.writeString(
             folder.resolve("test.sh"),

@@ -112,13 +112,15 @@ class DockerCopiesTests {
         trap 'rmdir %1$s/lock' EXIT
         read -r -t 5 name <"/dev/tcp/$(tr : / <%1$s/address)" && [ -n "$name" ] || exit
         echo $name >>%1$s/reached
-        [ "$name" = "$(docker compose exec -T web cat /etc/hostname)" ] || touch %1$s/wrong"""
+        [ "$name" = "$(docker compose exec -T web cat /etc/hostname)" ] || touch %1$s/wrong\
+        """
             .formatted(folder);
     String server =
         """
         init: true, command: [perl, -MIO::Socket::INET, -e, \
         '$$s = IO::Socket::INET->new(LocalPort => 8000, Listen => 9, ReuseAddr => 1); \
-        while ($$c = $$s->accept) { print $$c `cat /etc/hostname`; close $$c }']""";
+        while ($$c = $$s->accept) { print $$c `cat /etc/hostname`; close $$c }']\
+        """;
 
     Result result =
         twoCells(server, "docker compose port web 8000 >%s/address".formatted(folder), tests);
@@ -176,7 +178,8 @@ class DockerCopiesTests {
         """
         init: true, command: [perl, -MIO::Socket::INET, -e, \
         '$$s = IO::Socket::INET->new(LocalPort => 8000, Listen => 9, ReuseAddr => 1); \
-        while ($$c = $$s->accept) { print $$c qq(visitor\\n); close $$c }']""";
+        while ($$c = $$s->accept) { print $$c qq(visitor\\n); close $$c }']\
+        """;
     String tests =
         "read -r -t 0.9 a </dev/tcp/127.0.0.1/%s; code=$?; [ $code -le 128 ] || echo $COMPOSE_PROJECT_NAME >>%s/late; exit $code"
             .formatted(port, folder);

@@ -107,12 +107,11 @@ class DockerEgressTests {
 
     assertThat(stack.record().recovery().stream().filter(cell -> cell.service().startsWith("mail")))
         .singleElement()
-        .satisfies(
-            cell -> {
-              assertThat(cell.service() + " " + cell.fault())
-                  .isEqualTo("mail.example.test:8025 outage");
-              assertThat(cell.state()).isEqualTo(RecoveryCell.State.RECOVERED);
-            });
+        .satisfies(cell -> {
+          assertThat(cell.service() + " " + cell.fault())
+              .isEqualTo("mail.example.test:8025 outage");
+          assertThat(cell.state()).isEqualTo(RecoveryCell.State.RECOVERED);
+        });
   }
 
   @Test

@@ -105,11 +105,12 @@ class DockerSearchTests {
         with(FIXED, "services: {web: {ports: ['8000'], volumes: ['%s:/data']}}".formatted(data));
     String tests =
         """
-  env -i "PATH=$PATH" docker -l error compose -p mine -f %s run --rm -T web touch /data/by-run
-  docker-compose exec -T web ls /data
-  docker compose ps
-  docker compose run --rm -T tests
-  echo Error: the cause; seq 2000; false"""
+        env -i "PATH=$PATH" docker -l error compose -p mine -f %s run --rm -T web touch /data/by-run
+        docker-compose exec -T web ls /data
+        docker compose ps
+        docker compose run --rm -T tests
+        echo Error: the cause; seq 2000; false\
+        """
             .formatted(files.replace(",", " -f "));
 
     Result result =
@@ -149,11 +150,8 @@ class DockerSearchTests {
     assertEnds(result, 2, "did not end within 2s: stuck");
     assertThat(Files.readAllLines(folder.resolve("pids")))
         .isNotEmpty()
-        .allMatch(
-            pid ->
-                ProcessHandle.of(Long.parseLong(pid))
-                    .flatMap(each -> each.info().command())
-                    .isEmpty());
+        .allMatch(pid ->
+            ProcessHandle.of(Long.parseLong(pid)).flatMap(each -> each.info().command()).isEmpty());
   }
 
   @Test
@@ -170,10 +168,10 @@ class DockerSearchTests {
         Files.writeString(
                 folder.resolve("a.scenario"),
                 """
-  target test-commands compose="%s" services="web" tests="tests" setup="touch %s/ran" on-docker=true
-  nodes 1
-  kill web
-  """
+                target test-commands compose="%s" services="web" tests="tests" setup="touch %s/ran" on-docker=true
+                nodes 1
+                kill web
+                """
                     .formatted(BUGGY, folder))
             .toString();
 
@@ -234,13 +232,13 @@ class DockerSearchTests {
         with(
             FIXED,
             """
-  services:
-    counter: {networks: [back], scale: 2}
-    web: {networks: [front, back]}
-    front: {image: 'debian:bookworm-slim', command: sleep 999, networks: [front]}
-    tests: {networks: [front]}
-  networks: {front: {}, back: {}}
-  """);
+            services:
+              counter: {networks: [back], scale: 2}
+              web: {networks: [front, back]}
+              front: {image: 'debian:bookworm-slim', command: sleep 999, networks: [front]}
+              tests: {networks: [front]}
+            networks: {front: {}, back: {}}
+            """);
 
     Result result = explore(files, "--nemesis=partition", "--shard=1/6");
 
@@ -272,11 +270,11 @@ class DockerSearchTests {
     Files.writeString(
         known.resolve("a.scenario"),
         """
-  target test-commands compose="%s" services="counter,web" client-services="counter,web" tests="tests"
-  nodes 2
-  expect wrong-history: no recovery without a restart of web
-  kill counter
-  """
+        target test-commands compose="%s" services="counter,web" client-services="counter,web" tests="tests"
+        nodes 2
+        expect wrong-history: no recovery without a restart of web
+        kill counter
+        """
             .formatted(BUGGY));
 
     assertEnds(
@@ -330,21 +328,22 @@ class DockerSearchTests {
         with(
             FIXED,
             """
-  services:
-    web: {ports: ['%s:8000'], expose: ['9000-9002']}
-    cli: {image: 'debian:bookworm-slim', profiles: [tools], volumes: ['%s:/data'], command: touch /data/by-cli}
-    debug: {image: 'debian:bookworm-slim', profiles: [tools], network_mode: host}
-  """
+            services:
+              web: {ports: ['%s:8000'], expose: ['9000-9002']}
+              cli: {image: 'debian:bookworm-slim', profiles: [tools], volumes: ['%s:/data'], command: touch /data/by-cli}
+              debug: {image: 'debian:bookworm-slim', profiles: [tools], network_mode: host}
+            """
                 .formatted(port, Files.createDirectory(folder.resolve("data"))));
     boolean hasIpv6 = NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
     String tests =
         """
-  docker compose --profile tools run --rm -T cli && echo the profile ran
-  docker compose run --rm -T debug true || echo not in the network of the host
-  head -n 1 </dev/tcp/%s/%s
-  docker compose port web 8000
-  echo outputs: $(ls "${COMPOSE_FILE%%/*}" | grep -c -e -run-)
-  false"""
+        docker compose --profile tools run --rm -T cli && echo the profile ran
+        docker compose run --rm -T debug true || echo not in the network of the host
+        head -n 1 </dev/tcp/%s/%s
+        docker compose port web 8000
+        echo outputs: $(ls "${COMPOSE_FILE%%/*}" | grep -c -e -run-)
+        false\
+        """
             .formatted(hasIpv6 ? "::1" : "127.0.0.1", port);
 
     explore(files, "--set=setup=true", "--", "bash", "-c", tests);
@@ -364,11 +363,11 @@ class DockerSearchTests {
   void tests_that_only_enter_containers_are_unable_to_fail() throws IOException {
     String services =
         """
-  services:
-    counter: {read_only: true, user: nobody, healthcheck: {test: 'true', interval: 1s}}
-    web: {depends_on: {counter: {condition: service_healthy}}}
-    beside: {image: 'debian:bookworm-slim', command: sleep 999, init: true, network_mode: 'service:web'}
-  """;
+        services:
+          counter: {read_only: true, user: nobody, healthcheck: {test: 'true', interval: 1s}}
+          web: {depends_on: {counter: {condition: service_healthy}}}
+          beside: {image: 'debian:bookworm-slim', command: sleep 999, init: true, network_mode: 'service:web'}
+        """;
 
     assertEnds(
         explore(
@@ -390,11 +389,11 @@ class DockerSearchTests {
         with(
             FIXED,
             """
-  services:
-    counter: {networks: [back]}
-    web: {scale: 2, networks: [front, back], volumes: [/kept], tmpfs: [/scratch], ports: ['8000']}
-  networks: {front: {}, back: {}}
-  """);
+            services:
+              counter: {networks: [back]}
+              web: {scale: 2, networks: [front, back], volumes: [/kept], tmpfs: [/scratch], ports: ['8000']}
+            networks: {front: {}, back: {}}
+            """);
     String each = "for i in 1 2; do docker compose exec -T --index $i web %s || exit; done";
 
     Result result =
@@ -424,14 +423,14 @@ class DockerSearchTests {
         with(
             FIXED,
             """
-  services:
-    web:
-      configs: [{source: app, target: /app.conf}]
-      secrets: [home]
-      post_start: [{command: [touch, /run/hook]}]
-  configs: {app: {content: blue}}
-  secrets: {home: {environment: HOME}}
-  """);
+            services:
+              web:
+                configs: [{source: app, target: /app.conf}]
+                secrets: [home]
+                post_start: [{command: [touch, /run/hook]}]
+            configs: {app: {content: blue}}
+            secrets: {home: {environment: HOME}}
+            """);
 
     Result result =
         explore(
@@ -453,9 +452,10 @@ class DockerSearchTests {
     String setup = "echo >>%s/stacks".formatted(folder);
     String tests =
         """
-  starts=$(docker compose exec -T web cat /kept/starts | wc -l)
-  case $(wc -l <%s/stacks) in 1) broken=3 ;; 2) broken=99 ;; *) broken=2 ;; esac
-  [ "$starts" != "$broken" ] && docker compose exec -T web bash /app/smoke.sh"""
+        starts=$(docker compose exec -T web cat /kept/starts | wc -l)
+        case $(wc -l <%s/stacks) in 1) broken=3 ;; 2) broken=99 ;; *) broken=2 ;; esac
+        [ "$starts" != "$broken" ] && docker compose exec -T web bash /app/smoke.sh\
+        """
             .formatted(folder);
     String files =
         with(
@@ -483,10 +483,11 @@ class DockerSearchTests {
     // Amid the outage, the tests put the stopped service into a network, and remove that network.
     String tests =
         """
-  docker compose exec -T counter true && exit
-  docker network create gone-$$
-  docker network connect gone-$$ $(docker compose ps -aq counter)
-  docker network rm gone-$$""";
+        docker compose exec -T counter true && exit
+        docker network create gone-$$
+        docker network connect gone-$$ $(docker compose ps -aq counter)
+        docker network rm gone-$$\
+        """;
 
     Result result =
         explore(

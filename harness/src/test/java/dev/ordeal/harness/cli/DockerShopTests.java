@@ -40,10 +40,10 @@ class DockerShopTests {
         Files.writeString(
             folder.resolve("more.yml"),
             """
-    services:
-      front: {command: [perl, /shop.pl, front, %1$s], ports: ['%2$s:8000']}
-      worker: {command: [perl, /shop.pl, worker, %1$s]}
-    """
+            services:
+              front: {command: [perl, /shop.pl, front, %1$s], ports: ['%2$s:8000']}
+              worker: {command: [perl, /shop.pl, worker, %1$s]}
+            """
                 .formatted(flaw, stack.port()));
     return stack.run(
         Stream.concat(

@@ -85,7 +85,8 @@ class ExploreCommandTests {
             tried: 40 trials with \\d+ faults in .*
             next: run more trials with --seeds
             page: .*
-            $""");
+            $\
+            """);
     assertThat(result.exitCode()).isZero();
     assertThat(store.toFile().list()).containsExactly("searches");
   }

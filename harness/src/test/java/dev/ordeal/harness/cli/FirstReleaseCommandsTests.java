@@ -63,14 +63,13 @@ class FirstReleaseCommandsTests {
                 "one minority majority leader followers all",
             "disk", "slow full eio flip truncate",
             "clock", "jump drift strobe");
-    variants.forEach(
-        (families, each) -> {
-          for (String family : words(families)) {
-            for (String variant : words(each)) {
-              assertThat(Faults.BUILT_IN.parse(family + ":" + variant)).hasSize(1);
-            }
-          }
-        });
+    variants.forEach((families, each) -> {
+      for (String family : words(families)) {
+        for (String variant : words(each)) {
+          assertThat(Faults.BUILT_IN.parse(family + ":" + variant)).hasSize(1);
+        }
+      }
+    });
     assertThat(new PaxosTarget().plants())
         .extracting(PlantedBug::id)
         .containsAll(

@@ -61,12 +61,10 @@ class GenerateCommandTests {
       assertThat(invoked.get(i).operation().key()).isIn("k" + first, "k" + (first + 1));
     }
     assertThat(generate("--operations-per-key 0", "none.jsonl"))
-        .satisfies(
-            refused -> {
-              assertThat(refused.exitCode()).isEqualTo(254);
-              assertThat(refused.err())
-                  .contains("expected all or a whole number above 0, found '0'");
-            });
+        .satisfies(refused -> {
+          assertThat(refused.exitCode()).isEqualTo(254);
+          assertThat(refused.err()).contains("expected all or a whole number above 0, found '0'");
+        });
   }
 
   @ParameterizedTest

@@ -153,10 +153,10 @@ class ImageJavaTests {
     Path compose =
         script(
             """
-        printf container >%1$s/both
-        echo piped | java %2$s %1$s
-        echo "> exit $?, $(stat -c '%%s %%a %%U' %1$s/both) $(cat %1$s/both)"
-        """
+            printf container >%1$s/both
+            echo piped | java %2$s %1$s
+            echo "> exit $?, $(stat -c '%%s %%a %%U' %1$s/both) $(cat %1$s/both)"
+            """
                 .formatted(both, FileProbe.class.getName()));
 
     Run hosted = runTwice(compose);
@@ -190,10 +190,11 @@ class ImageJavaTests {
     Path compose =
         script(
             """
-        for signal in TERM KILL USR1; do
-          %s none & sleep 1
-          echo "> $(%s)"; kill -$signal $!; wait $!; echo "> $?"
-        done"""
+            for signal in TERM KILL USR1; do
+              %s none & sleep 1
+              echo "> $(%s)"; kill -$signal $!; wait $!; echo "> $?"
+            done\
+            """
                 .formatted(PROGRAM, ASK));
 
     assertThat(String.join(" ", run(compose, ImageJava.HOSTED).lines()))
@@ -236,8 +237,9 @@ class ImageJavaTests {
     Path compose =
         script(
             """
-        %1$s options
-        JAVA_TOOL_OPTIONS='-Xint -Xshare:auto' %1$s options"""
+            %1$s options
+            JAVA_TOOL_OPTIONS='-Xint -Xshare:auto' %1$s options\
+            """
                 .formatted(PROGRAM));
 
     List<String> options =

@@ -91,13 +91,11 @@ class NightlyCommandTests {
     assertThat(suite.getAttribute("errors")).isEqualTo("0");
     assertThat(all(xml, "testcase")).hasSize(4);
     assertThat(all(xml, "failure"))
-        .allSatisfy(
-            failure -> {
-              assertThat(failure.getAttribute("type")).isEqualTo("invalid");
-              assertThat(failure.getAttribute("message")).isNotBlank();
-              assertThat(failure.getTextContent())
-                  .contains("./ordeal test --on sim", "--plant M09");
-            });
+        .allSatisfy(failure -> {
+          assertThat(failure.getAttribute("type")).isEqualTo("invalid");
+          assertThat(failure.getAttribute("message")).isNotBlank();
+          assertThat(failure.getTextContent()).contains("./ordeal test --on sim", "--plant M09");
+        });
     assertThat(latest("planted").resolve("summary.md"))
         .content(UTF_8)
         .contains(tally, "Seed `1`", "--plant M09");
@@ -111,11 +109,10 @@ class NightlyCommandTests {
     List<Element> cases = all(xml(latest("planted").resolve("junit.xml")), "testcase");
     assertThat(cases).hasSize(4 + found);
     assertThat(cases.subList(0, found))
-        .allSatisfy(
-            each -> {
-              assertThat(each.getAttribute("name")).startsWith("regression, seed ");
-              assertThat(each.getElementsByTagName("failure").getLength()).isEqualTo(1);
-            });
+        .allSatisfy(each -> {
+          assertThat(each.getAttribute("name")).startsWith("regression, seed ");
+          assertThat(each.getElementsByTagName("failure").getLength()).isEqualTo(1);
+        });
     assertThat(cases.subList(found, 4 + found))
         .allSatisfy(each -> assertThat(each.getAttribute("name")).startsWith("seed "));
   }

@@ -184,16 +184,15 @@ class OrdealTests {
     String ofCheck = run("check", "--help-all").out();
     Ordeal.commandLine()
         .getSubcommands()
-        .forEach(
-            (name, command) -> {
-              boolean refersToCheck = List.of("report", "verify").contains(name);
-              String help = run(name, "--help-all").out() + (refersToCheck ? ofCheck : "");
-              assertThat(ofOrdeal).contains("\n  " + name + " ");
-              assertThat(command.getCommandSpec().options())
-                  .filteredOn(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp())
-                  .allSatisfy(
-                      each -> assertThat(help.replace("[no-]", "")).contains(each.longestName()));
-            });
+        .forEach((name, command) -> {
+          boolean refersToCheck = List.of("report", "verify").contains(name);
+          String help = run(name, "--help-all").out() + (refersToCheck ? ofCheck : "");
+          assertThat(ofOrdeal).contains("\n  " + name + " ");
+          assertThat(command.getCommandSpec().options())
+              .filteredOn(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp())
+              .allSatisfy(
+                  each -> assertThat(help.replace("[no-]", "")).contains(each.longestName()));
+        });
   }
 
   @Test

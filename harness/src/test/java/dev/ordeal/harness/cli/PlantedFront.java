@@ -78,7 +78,8 @@ final class PlantedFront {
             """
             services:
               front: {%s, ports: ['%s:8000'], volumes: ['%s/call-test.sh:/test.sh:ro']}
-            %s"""
+            %s\
+            """
                 .formatted(front, port, PLANTED, others.indent(2)));
     return run(
         Stream.concat(

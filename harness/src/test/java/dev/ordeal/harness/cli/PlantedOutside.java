@@ -29,7 +29,8 @@ final class PlantedOutside implements AutoCloseable {
     String link =
         """
         ip link add %1$s type veth peer name inner netns %1$s && ip addr add %2$s1/30 dev %1$s && ip link set %1$s up &&
-        ip -n %1$s addr add %2$s2/30 dev inner && ip -n %1$s link set inner up && echo linked"""
+        ip -n %1$s addr add %2$s2/30 dev inner && ip -n %1$s link set inner up && echo linked\
+        """
             .formatted(name, subnet);
     assertThat(shell(link)).isEqualTo("linked");
     output = folder.resolve("mails.txt");

@@ -24,14 +24,13 @@ class RecoveryTextTests {
     for (int columns = 60; columns < 200; columns++) {
       List<RecoveryCell> cells =
           IntStream.range(0, 14)
-              .mapToObj(
-                  number ->
-                      new RecoveryCell(
-                          "a-service",
-                          "fault-" + (char) ('a' + number),
-                          List.of(RecoveryCell.State.values()).get(random.nextInt(7)),
-                          random.nextInt(999_999),
-                          ""))
+              .mapToObj(number ->
+                  new RecoveryCell(
+                      "a-service",
+                      "fault-" + (char) ('a' + number),
+                      List.of(RecoveryCell.State.values()).get(random.nextInt(7)),
+                      random.nextInt(999_999),
+                      ""))
               .toList();
       List<String> lines =
           RecoveryText.table(new RecoveryTable(cells), new Terminal(true, columns, false));

@@ -164,11 +164,11 @@ class RecoveryVerdictTests {
   void an_accepted_failure_covers_only_its_faulted_service() throws IOException {
     String services =
         """
-  other: {image: 'debian:bookworm-slim', command: perl /app/counter.pl, volumes: ['./app:/app:ro']}
-  web:
-    restart: 'no'
-    command: [bash, -c, 'sleep 1; for each in counter other; do read </dev/tcp/$$each/7000 & done; perl /app/web.pl & wait -n']
-  """;
+        other: {image: 'debian:bookworm-slim', command: perl /app/counter.pl, volumes: ['./app:/app:ro']}
+        web:
+          restart: 'no'
+          command: [bash, -c, 'sleep 1; for each in counter other; do read </dev/tcp/$$each/7000 & done; perl /app/web.pl & wait -n']
+        """;
     Path known = Files.createDirectory(folder.resolve("known"));
     Files.writeString(
         known.resolve("counter.scenario"),

@@ -90,10 +90,10 @@ class StoredSecretsTests {
         Files.writeString(
             folder.resolve("night.yml"),
             """
-        budget: 5m
-        trial: {time-limit: 1s, nodes: 1, node: '%s'}
-        matrix: [{targets: [stdio], workloads: [lin-kv], environments: [local], nemeses: [none], seeds: [1]}]
-        """
+            budget: 5m
+            trial: {time-limit: 1s, nodes: 1, node: '%s'}
+            matrix: [{targets: [stdio], workloads: [lin-kv], environments: [local], nemeses: [none], seeds: [1]}]
+            """
                 .formatted(node()));
 
     Result.of("nightly", night.toString(), store());
@@ -110,16 +110,16 @@ class StoredSecretsTests {
         Files.writeString(
             folder.resolve("target.yml"),
             """
-        port: 8378
-        start-limit: 3s
-        node:
-          command: [sh, -c, 'echo has $DB_PASS MADEUP5 MADEUP6; exec python3 -m http.server -b ${host} ${port}']
-          environment: {DB_PASS: MADEUP4}
-          files: {app.conf: requirepass MADEUP5}
-        http:
-          read: {request: 'GET /${key}', absent: 404, headers: {Authorization: Bearer MADEUP6}}
-          write: {request: 'PUT /${key}', body: '${value}'}
-        """);
+            port: 8378
+            start-limit: 3s
+            node:
+              command: [sh, -c, 'echo has $DB_PASS MADEUP5 MADEUP6; exec python3 -m http.server -b ${host} ${port}']
+              environment: {DB_PASS: MADEUP4}
+              files: {app.conf: requirepass MADEUP5}
+            http:
+              read: {request: 'GET /${key}', absent: 404, headers: {Authorization: Bearer MADEUP6}}
+              write: {request: 'PUT /${key}', body: '${value}'}
+            """);
 
     Result result =
         Result.of(
@@ -145,16 +145,16 @@ class StoredSecretsTests {
         Files.writeString(
             folder.resolve("e.yml"),
             """
-        name: e
-        hypothesis: It serves.
-        target: stdio
-        workload: lin-kv
-        environment: local
-        repetitions: 2
-        trial: {time-limit: 2s, nodes: 1, node: '%s'}
-        schedule: [{at: 1s, fault: pause, for: 100ms}]
-        steady-state: {outage: {at-most: 1s}}
-        """
+            name: e
+            hypothesis: It serves.
+            target: stdio
+            workload: lin-kv
+            environment: local
+            repetitions: 2
+            trial: {time-limit: 2s, nodes: 1, node: '%s'}
+            schedule: [{at: 1s, fault: pause, for: 100ms}]
+            steady-state: {outage: {at-most: 1s}}
+            """
                 .formatted(node()));
 
     Result measured = Result.of("experiment", experiment.toString(), store());

@@ -225,10 +225,9 @@ class TargetFileCommandTests {
       assertThat(result.out().lines())
           .filteredOn(line -> line.contains("its binaries differ"))
           .hasSize(then == own ? 0 : 1)
-          .allMatch(
-              line ->
-                  line.startsWith("since it was recorded on " + then.dockerName())
-                      && line.endsWith("ordeal recheck " + scenario));
+          .allMatch(line ->
+              line.startsWith("since it was recorded on " + then.dockerName())
+                  && line.endsWith("ordeal recheck " + scenario));
     }
   }
 
@@ -264,16 +263,16 @@ class TargetFileCommandTests {
     Result result =
         simulate(
             """
-     port: 9092
-     node:
-       command: [java, -cp, h2.jar, org.h2.tools.Server, -tcp, -tcpAllowOthers, -ifNotExists, -baseDir, '${data}']
-     sql:
-       driver: h2.jar
-       url: jdbc:h2:tcp://${host}:${port}/db;DB_CLOSE_DELAY=-1
-       setup: ['CREATE TABLE r (k VARCHAR PRIMARY KEY, v VARCHAR)']
-       read: SELECT v FROM r WHERE k = ${key}
-       write: MERGE INTO r VALUES (${key}, ${value})
-     """);
+            port: 9092
+            node:
+              command: [java, -cp, h2.jar, org.h2.tools.Server, -tcp, -tcpAllowOthers, -ifNotExists, -baseDir, '${data}']
+            sql:
+              driver: h2.jar
+              url: jdbc:h2:tcp://${host}:${port}/db;DB_CLOSE_DELAY=-1
+              setup: ['CREATE TABLE r (k VARCHAR PRIMARY KEY, v VARCHAR)']
+              read: SELECT v FROM r WHERE k = ${key}
+              write: MERGE INTO r VALUES (${key}, ${value})
+            """);
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
   }

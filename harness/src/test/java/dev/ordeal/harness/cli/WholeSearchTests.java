@@ -118,23 +118,17 @@ class WholeSearchTests {
     /** Says for each estimate whether the search has ended within the minutes that it shows. */
     Stream<Boolean> areEstimatesRight() {
       return place.glances().stream()
-          .flatMap(
-              glance -> {
-                long minutes =
-                    Duration.ofMillis(record().millis()).minus(glance.time()).toMinutes();
-                return glance.progress().left().stream()
-                    .filter(
-                        any ->
-                            place.lines().stream()
-                                .anyMatch(
-                                    line ->
-                                        line.text().startsWith("suspected")
-                                            && line.time().compareTo(glance.time()) <= 0))
-                    .map(
-                        range ->
-                            range.least().toMinutes() <= minutes
-                                && minutes <= range.most().toMinutes());
-              });
+          .flatMap(glance -> {
+            long minutes = Duration.ofMillis(record().millis()).minus(glance.time()).toMinutes();
+            return glance.progress().left().stream()
+                .filter(any ->
+                    place.lines().stream()
+                        .anyMatch(line ->
+                            line.text().startsWith("suspected")
+                                && line.time().compareTo(glance.time()) <= 0))
+                .map(range ->
+                    range.least().toMinutes() <= minutes && minutes <= range.most().toMinutes());
+          });
     }
 
     /** Returns what must not depend on the number of copies. */
@@ -167,14 +161,13 @@ class WholeSearchTests {
             .orElse(LongStream.range(0, Rounds.of(500, 5_000)))
             .parallel()
             .mapToObj(MadeUpStack::draw)
-            .flatMap(
-                stack -> {
-                  SplittableRandom random = new SplittableRandom(~stack.seed());
-                  int first = random.nextInt(ROOMS.size());
-                  int second = (first + random.nextInt(1, ROOMS.size())) % ROOMS.size();
-                  return Stream.of(
-                      Search.of(stack, ROOMS.get(first)), Search.of(stack, ROOMS.get(second)));
-                })
+            .flatMap(stack -> {
+              SplittableRandom random = new SplittableRandom(~stack.seed());
+              int first = random.nextInt(ROOMS.size());
+              int second = (first + random.nextInt(1, ROOMS.size())) % ROOMS.size();
+              return Stream.of(
+                  Search.of(stack, ROOMS.get(first)), Search.of(stack, ROOMS.get(second)));
+            })
             .toList();
   }
 
@@ -314,9 +307,8 @@ class WholeSearchTests {
                     == CallFault.values().length
                 && !search.lastScreen().contains("does not recover")
                 && search.record().recovery().stream()
-                    .filter(
-                        cell ->
-                            cell.service().startsWith("mail") || cell.fault().equals("switchover"))
+                    .filter(cell ->
+                        cell.service().startsWith("mail") || cell.fault().equals("switchover"))
                     .map(cell -> cell.fault() + " " + cell.state())
                     .sorted()
                     .toList()
@@ -373,11 +365,9 @@ class WholeSearchTests {
         stack -> stack.is(Trait.LOSES_WRITE),
         search ->
             search.record().calls().stream()
-                .allMatch(
-                    row ->
-                        row.attempts().stream()
-                                .anyMatch(each -> each.state() == CallRow.State.FAILED)
-                            == row.request().equals("PUT /orders/*")));
+                .allMatch(row ->
+                    row.attempts().stream().anyMatch(each -> each.state() == CallRow.State.FAILED)
+                        == row.request().equals("PUT /orders/*")));
   }
 
   @Test

@@ -63,9 +63,8 @@ class WorkflowTests {
             .toList();
     assertThat(actions).isNotEmpty();
     assertThat(actions)
-        .allSatisfy(
-            action ->
-                assertThat(action.toString()).matches("actions/[a-z-]+(/[a-z]+)?@[0-9a-f]{40}"));
+        .allSatisfy(action ->
+            assertThat(action.toString()).matches("actions/[a-z-]+(/[a-z]+)?@[0-9a-f]{40}"));
     assertThat(Files.readString(file).lines().filter(line -> line.contains("uses:")))
         .allMatch(line -> line.matches(".*@[0-9a-f]{40} # v\\d+\\.\\d+\\.\\d+"));
   }

@@ -142,12 +142,11 @@ class MovesTests {
 
     assertThat(holds())
         .singleElement()
-        .satisfies(
-            hold -> {
-              assertThat(hold.words()).isEqualTo("before fsync \"log.*\" #1 at n1");
-              assertThat(List.of(hold.from(), hold.first(), hold.last())).containsExactly(1, 2, 2);
-              assertThat(hold.restNanos()).isEqualTo(SECOND);
-            });
+        .satisfies(hold -> {
+          assertThat(hold.words()).isEqualTo("before fsync \"log.*\" #1 at n1");
+          assertThat(List.of(hold.from(), hold.first(), hold.last())).containsExactly(1, 2, 2);
+          assertThat(hold.restNanos()).isEqualTo(SECOND);
+        });
   }
 
   @Test
@@ -159,10 +158,9 @@ class MovesTests {
 
     assertThat(holds())
         .singleElement()
-        .satisfies(
-            hold -> {
-              assertThat(hold.isTrap()).isTrue();
-              assertThat(List.of(hold.count(), hold.from(), hold.first())).containsExactly(1, 0, 2);
-            });
+        .satisfies(hold -> {
+          assertThat(hold.isTrap()).isTrue();
+          assertThat(List.of(hold.count(), hold.from(), hold.first())).containsExactly(1, 0, 2);
+        });
   }
 }

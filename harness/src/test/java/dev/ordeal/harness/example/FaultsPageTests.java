@@ -52,10 +52,8 @@ class FaultsPageTests {
     Map<String, List<String>> rows = new LinkedHashMap<>();
     for (Fault family : registry.faults().known()) {
       variants(family)
-          .forEach(
-              (name, fault) ->
-                  rows.computeIfAbsent(cells(fault), first -> new ArrayList<>())
-                      .add("`" + name + "`"));
+          .forEach((name, fault) ->
+              rows.computeIfAbsent(cells(fault), first -> new ArrayList<>()).add("`" + name + "`"));
     }
     return rows.entrySet().stream()
         .map(row -> "| " + String.join(", ", row.getValue()) + " |" + row.getKey())

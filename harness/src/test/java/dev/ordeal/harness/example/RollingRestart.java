@@ -72,16 +72,14 @@ public final class RollingRestart implements Fault {
         Cluster cluster, String node, Map<String, Evidence.Effect> before) {
       return cluster
           .kill(Set.of(node))
-          .thenCompose(
-              killed ->
-                  cluster
-                      .start(Set.of(node))
-                      .thenApply(
-                          started -> {
-                            Map<String, Evidence.Effect> all = new LinkedHashMap<>(before);
-                            all.put(node, both(killed, started, node));
-                            return all;
-                          }));
+          .thenCompose(killed ->
+              cluster
+                  .start(Set.of(node))
+                  .thenApply(started -> {
+                    Map<String, Evidence.Effect> all = new LinkedHashMap<>(before);
+                    all.put(node, both(killed, started, node));
+                    return all;
+                  }));
     }
 
     private static Evidence.Effect both(Evidence killed, Evidence started, String node) {

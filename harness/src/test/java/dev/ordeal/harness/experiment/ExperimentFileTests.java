@@ -109,10 +109,8 @@ class ExperimentFileTests {
         steady-state: {}
         """
             .replace("-  %s", "- " + appointment);
-    assertThatThrownBy(
-            () ->
-                ExperimentFile.of(Yaml.parse("e.yml", text))
-                    .plan(Registry.load(), Path.of("store")))
+    assertThatThrownBy(() ->
+            ExperimentFile.of(Yaml.parse("e.yml", text)).plan(Registry.load(), Path.of("store")))
         .isInstanceOf(FileException.class)
         .hasMessageContaining(message)
         .hasMessageStartingWith("e.yml:");

@@ -75,13 +75,11 @@ class ExperimentTests {
 
     assertThat(result.outcome()).isEqualTo(ConditionResult.Outcome.PASSED);
     assertThat(result.repetitions())
-        .allSatisfy(
-            each -> {
-              Repetition control = each.control().orElseThrow();
-              assertThat(control.seed()).isEqualTo(each.seed());
-              assertThat(control.metrics().get("ok-rate"))
-                  .isGreaterThan(each.metrics().get("ok-rate"));
-            });
+        .allSatisfy(each -> {
+          Repetition control = each.control().orElseThrow();
+          assertThat(control.seed()).isEqualTo(each.seed());
+          assertThat(control.metrics().get("ok-rate")).isGreaterThan(each.metrics().get("ok-rate"));
+        });
     assertThat(result.control()).isEqualTo("nemesis none");
     assertThat(result.conditions().get(2).why()).contains("; control group: mean ");
     assertThat(result.directory().path().resolve("index.html"))
@@ -118,13 +116,12 @@ class ExperimentTests {
           }
         };
 
-    assertThatThrownBy(
-            () ->
-                Experiment.run(
-                    ExperimentFile.read(yaml),
-                    Registry.load(),
-                    new Experiment.Options(directory.resolve("store"), 7, "again"),
-                    ending))
+    assertThatThrownBy(() ->
+            Experiment.run(
+                ExperimentFile.read(yaml),
+                Registry.load(),
+                new Experiment.Options(directory.resolve("store"), 7, "again"),
+                ending))
         .isInstanceOfSatisfying(
             TrialException.class,
             e -> assertThat(e.kind()).isEqualTo(TrialException.Kind.INTERRUPTED));

@@ -68,11 +68,11 @@ class DataSearchTests {
       delimiter = '|',
       textBlock =
           """
-      deletion  | Lost deletion: a was deleted, but had the old value 1 at n1
-      overwrite | Lost overwrite: b was overwritten, but had the old value "" at n1
-      size      | 3:4000B, damaged from byte 1023
-      none      | Linearizable
-      """)
+          deletion  | Lost deletion: a was deleted, but had the old value 1 at n1
+          overwrite | Lost overwrite: b was overwritten, but had the old value "" at n1
+          size      | 3:4000B, damaged from byte 1023
+          none      | Linearizable
+          """)
   void each_planted_bug_has_its_own_name(String bug, String words) throws Exception {
     Scenario scenario =
         scenario(
@@ -92,13 +92,13 @@ class DataSearchTests {
       delimiter = '|',
       textBlock =
           """
-      delete n1: a     | needs the workload register with deletes=true
-      write n1: a 1:9B | needs the workload register with value-bytes
-      delete n1        | expected a line such as
-      write n1: a      | expected a line such as
-      write n1: a b    | expected a line such as
-      write n9: a 1    | unknown node 'n9'
-      """)
+          delete n1: a     | needs the workload register with deletes=true
+          write n1: a 1:9B | needs the workload register with value-bytes
+          delete n1        | expected a line such as
+          write n1: a      | expected a line such as
+          write n1: a b    | expected a line such as
+          write n9: a 1    | unknown node 'n9'
+          """)
   void a_wrong_step_is_refused(String step, String words) {
     assertThatThrownBy(() -> ScenarioTrial.run(scenario("none", "", step), SIMULATOR))
         .hasMessageContaining(words);
@@ -115,9 +115,8 @@ class DataSearchTests {
 
   private static long walksThatDelete(ExplorationSpace space) {
     return LongStream.range(0, 30)
-        .filter(
-            seed ->
-                SeedPath.ofWalk(seed).plan(space).workload().draw(0).functions().contains("delete"))
+        .filter(seed ->
+            SeedPath.ofWalk(seed).plan(space).workload().draw(0).functions().contains("delete"))
         .count();
   }
 

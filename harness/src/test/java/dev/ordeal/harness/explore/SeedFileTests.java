@@ -29,7 +29,8 @@ class SeedFileTests {
             """
             # ./ordeal replay --target paxos --nemesis kill,partition SEED
             4711.3.1
-            7""");
+            7\
+            """);
     Files.writeString(file.path(), Files.readString(file.path()) + "\n7\n8.1\n");
     assertThat(file.read().stream().map(SeedPath::toString))
         .containsExactly("4711.3.1", "7", "8.1");

@@ -90,12 +90,12 @@ class SystemShapesTests {
       delimiter = '|',
       textBlock =
           """
-      2 | queue    | hot=false                    | {serving=leader, survives=all-but-one}
-      3 | register | hot=true                     | {serving=leader-writes, survives=all-but-one}
-      3 | set      | takeover=false               | {serving=leader, survives=nothing}
-      3 | register | survives=nothing window=8192 | {serving=leader, survives=nothing, window=8192}
-      1 | register | restart=25                   | {failover=52s, patience=260s}
-      """)
+          2 | queue    | hot=false                    | {serving=leader, survives=all-but-one}
+          3 | register | hot=true                     | {serving=leader-writes, survives=all-but-one}
+          3 | set      | takeover=false               | {serving=leader, survives=nothing}
+          3 | register | survives=nothing window=8192 | {serving=leader, survives=nothing, window=8192}
+          1 | register | restart=25                   | {failover=52s, patience=260s}
+          """)
   void each_shape_is_learned_and_then_walked_with_a_verdict(
       int nodes, String workload, String settings, String world) throws Exception {
     ExplorationSpace space =
@@ -309,10 +309,10 @@ class SystemShapesTests {
       delimiter = '|',
       textBlock =
           """
-      walk:timed,kill,reset | (?s).*: kill n.*at .*write.*
-      walk:12,kill,reset    | (?s).*\\nreset n.*
-      reset                 | (?s).*at \\S+: reset n.*
-      """)
+          walk:timed,kill,reset | (?s).*: kill n.*at .*write.*
+          walk:12,kill,reset    | (?s).*\\nreset n.*
+          reset                 | (?s).*at \\S+: reset n.*
+          """)
   void each_strategy_resets_connections_and_its_scenario_repeats_it(String nemesis, String text)
       throws Exception {
     TrialPlan plan =
@@ -409,11 +409,10 @@ class SystemShapesTests {
                   .trace())
           .isEqualTo(run.trace());
       assertThat(run.history().events())
-          .filteredOn(
-              each ->
-                  each.type() == EventType.OK
-                      && each.operation().f().equals("write")
-                      && each.operation().key().startsWith("k100000"))
+          .filteredOn(each ->
+              each.type() == EventType.OK
+                  && each.operation().f().equals("write")
+                  && each.operation().key().startsWith("k100000"))
           .hasSize(60);
       struck += run.course().struckKinds().size();
     }

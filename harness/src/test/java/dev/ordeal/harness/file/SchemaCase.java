@@ -75,7 +75,8 @@ public final class SchemaCase {
   /** Takes a schema of docs/schema and the reader, which throws {@link FileException}. */
   public SchemaCase(String schema, Consumer<Value> reader, long seed) throws IOException {
     String text = Files.readString(Path.of("..", "docs", "schema", schema));
-    this.schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(text);
+    this.schema =
+        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(text);
     this.reader = reader;
     this.random = new SplittableRandom(seed);
   }
@@ -110,7 +111,9 @@ public final class SchemaCase {
       assertThat(refused).startsWith("changed.yml:1:").doesNotContain("\n");
     }
     assertThat(schema.validate(text, InputFormat.JSON).isEmpty())
-        .as("the schema takes %s, the reader: %s; %s", text, refused, schema.validate(text, InputFormat.JSON))
+        .as(
+            "the schema takes %s, the reader: %s; %s",
+            text, refused, schema.validate(text, InputFormat.JSON))
         .isEqualTo(refused == null);
     return refused == null;
   }

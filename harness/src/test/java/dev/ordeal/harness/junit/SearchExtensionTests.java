@@ -64,13 +64,12 @@ class SearchExtensionTests {
         .allEvents()
         .failed()
         .stream()
-        .map(
-            event ->
-                event
-                    .getRequiredPayload(TestExecutionResult.class)
-                    .getThrowable()
-                    .orElseThrow()
-                    .toString())
+        .map(event ->
+            event
+                .getRequiredPayload(TestExecutionResult.class)
+                .getThrowable()
+                .orElseThrow()
+                .toString())
         .collect(Collectors.joining("\n"));
   }
 

@@ -141,9 +141,8 @@ class TrialExtensionTests {
     results
         .testEvents()
         .reportingEntryPublished()
-        .map(
-            event ->
-                event.getRequiredPayload(org.junit.platform.engine.reporting.ReportEntry.class))
+        .map(event ->
+            event.getRequiredPayload(org.junit.platform.engine.reporting.ReportEntry.class))
         .forEach(entry -> all.putAll(entry.getKeyValuePairs()));
     return all;
   }
@@ -154,13 +153,12 @@ class TrialExtensionTests {
         .testEvents()
         .fileEntryPublished()
         .map(Event::getPayload)
-        .forEach(
-            entry ->
-                names.add(
-                    ((org.junit.platform.engine.reporting.FileEntry) entry.orElseThrow())
-                        .getPath()
-                        .getFileName()
-                        .toString()));
+        .forEach(entry ->
+            names.add(
+                ((org.junit.platform.engine.reporting.FileEntry) entry.orElseThrow())
+                    .getPath()
+                    .getFileName()
+                    .toString()));
     return names;
   }
 

@@ -69,12 +69,11 @@ record UserProject(Path directory, List<Path> classPath, UnaryOperator<ProcessBu
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(
                     Stream.of(names)
-                        .map(
-                            name ->
-                                name.contains("#")
-                                    ? DiscoverySelectors.selectMethod(
-                                        name + "(dev.ordeal.harness.world.World)")
-                                    : DiscoverySelectors.selectClass(name))
+                        .map(name ->
+                            name.contains("#")
+                                ? DiscoverySelectors.selectMethod(
+                                    name + "(dev.ordeal.harness.world.World)")
+                                : DiscoverySelectors.selectClass(name))
                         .toList())
                 .build(),
             new TestExecutionListener() {

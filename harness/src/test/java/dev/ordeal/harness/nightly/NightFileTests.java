@@ -81,10 +81,8 @@ class NightFileTests {
     assertThat(trials).extracting(each -> each.plan().nodes()).contains(5, 3);
     assertThat(trials)
         .allSatisfy(each -> assertThat(each.plan().clients()).isEqualTo(4))
-        .allSatisfy(
-            each ->
-                assertThat(each.plan().target().settings().changes())
-                    .containsEntry("plant", "M09"));
+        .allSatisfy(each ->
+            assertThat(each.plan().target().settings().changes()).containsEntry("plant", "M09"));
     assertThat(trials)
         .filteredOn(each -> each.configuration().label().equals("paxos+M09 register kill sim"))
         .extracting(NightTrial::seed)
@@ -118,15 +116,14 @@ class NightFileTests {
 
   private static void wrong(String block, String message) {
     String text = "budget: 1m\nmatrix:\n  - " + block + "\n";
-    assertThatThrownBy(
-            () ->
-                NightPlan.of(
-                    NightFile.of(Yaml.parse("n.yml", text)),
-                    Registry.load(),
-                    Path.of("s"),
-                    1,
-                    Shard.WHOLE,
-                    List.of()))
+    assertThatThrownBy(() ->
+            NightPlan.of(
+                NightFile.of(Yaml.parse("n.yml", text)),
+                Registry.load(),
+                Path.of("s"),
+                1,
+                Shard.WHOLE,
+                List.of()))
         .isInstanceOf(FileException.class)
         .hasMessageStartingWith(message);
   }

@@ -381,13 +381,8 @@ class TrialRunnerTests {
         .filteredOn(event -> event.operation().f().equals("start-unseen"))
         .filteredOn(event -> event.type() == EventType.INFO)
         .isNotEmpty()
-        .allMatch(
-            event ->
-                event
-                    .operation()
-                    .value()
-                    .toString()
-                    .contains("evidence={status=refused, nodes={n1"));
+        .allMatch(event ->
+            event.operation().value().toString().contains("evidence={status=refused, nodes={n1"));
   }
 
   @ParameterizedTest

@@ -55,17 +55,17 @@ class PlantedActionTests {
       delimiter = '|',
       textBlock =
           """
-    plain    | migrates | upgrade n1, read n1                                       | VALID
-    plain    | forgets  | upgrade n1, read n1                                       | INVALID
-    plain    | forgets  | restart n1, read n1                                       | VALID
-    plain    | migrates | upgrade n1, read n1, rollback n1, read n1                 | INVALID
-    plain    | forgets  | pause n1, upgrade n1, back n1, read n1                    | INVALID
-    plain    | migrates | after n1 log "stopping": kill n1, upgrade n1, back n1     | VALID
-    plain    | migrates | after n1 log "stopping": pause n1, upgrade n1, back n1    | VALID
-    in-place | plain    | maintain compact n1, restart n1                           | VALID
-    in-place | plain    | after n1 truncate: kill n1, maintain compact n1, back n1, read n1 | INVALID
-    plain    | plain    | after n1 create: kill n1, maintain compact n1, back n1, read n1   | VALID
-    """)
+          plain    | migrates | upgrade n1, read n1                                       | VALID
+          plain    | forgets  | upgrade n1, read n1                                       | INVALID
+          plain    | forgets  | restart n1, read n1                                       | VALID
+          plain    | migrates | upgrade n1, read n1, rollback n1, read n1                 | INVALID
+          plain    | forgets  | pause n1, upgrade n1, back n1, read n1                    | INVALID
+          plain    | migrates | after n1 log "stopping": kill n1, upgrade n1, back n1     | VALID
+          plain    | migrates | after n1 log "stopping": pause n1, upgrade n1, back n1    | VALID
+          in-place | plain    | maintain compact n1, restart n1                           | VALID
+          in-place | plain    | after n1 truncate: kill n1, maintain compact n1, back n1, read n1 | INVALID
+          plain    | plain    | after n1 create: kill n1, maintain compact n1, back n1, read n1   | VALID
+          """)
   void an_action_loses_writes_only_with_its_weakness(
       String first, String next, String steps, Verdict.Status expected) throws Exception {
     SimulatedTrial run = run(first, next, steps.split(", "));

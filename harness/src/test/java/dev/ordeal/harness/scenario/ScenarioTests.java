@@ -178,12 +178,11 @@ class ScenarioTests {
     SimulatedTrial run = SimulatedTrial.of(scenario.plan(), scenario.script());
 
     assertThat(run.history().events().stream().filter(each -> !each.isNemesis()).limit(1))
-        .allSatisfy(
-            each -> {
-              assertThat(each.time()).isEqualTo(500_000_000L);
-              assertThat(each.node()).isEqualTo("n1");
-              assertThat(each.operation().f()).isEqualTo("write");
-            });
+        .allSatisfy(each -> {
+          assertThat(each.time()).isEqualTo(500_000_000L);
+          assertThat(each.node()).isEqualTo("n1");
+          assertThat(each.operation().f()).isEqualTo("write");
+        });
     assertThat(run.history().events().stream().filter(each -> each.process() == 3).limit(1))
         .allSatisfy(each -> assertThat(each.node()).isEqualTo("n1"))
         .hasSize(1);

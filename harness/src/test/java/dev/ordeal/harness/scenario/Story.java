@@ -45,10 +45,9 @@ final class Story {
     }
     lines.sort(Comparator.comparingDouble(Line::seconds));
     return lines.stream()
-        .map(
-            each ->
-                String.format(
-                    Locale.ROOT, "%10.6f  %-8s %s%n", each.seconds(), each.who(), each.what()))
+        .map(each ->
+            String.format(
+                Locale.ROOT, "%10.6f  %-8s %s%n", each.seconds(), each.who(), each.what()))
         .collect(Collectors.joining());
   }
 

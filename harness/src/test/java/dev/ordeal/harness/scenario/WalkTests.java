@@ -106,13 +106,11 @@ class WalkTests {
             .toList();
     return run.history().calls().stream()
         .filter(call -> call.indeterminate() && call.operation().f().equals("dequeue"))
-        .anyMatch(
-            call ->
-                disks.stream()
-                    .anyMatch(
-                        disk ->
-                            disk.beginNanos() <= call.returnTime()
-                                && call.callTime() <= disk.healedNanos()));
+        .anyMatch(call ->
+            disks.stream()
+                .anyMatch(disk ->
+                    disk.beginNanos() <= call.returnTime()
+                        && call.callTime() <= disk.healedNanos()));
   }
 
   @Test

@@ -78,10 +78,9 @@ class SignatureTests {
     assertThat(variants).extracting(each -> each.operations().get(0).thread()).contains(0, 1, 2);
     assertThat(variants)
         .anyMatch(each -> each.operations().get(0).atNanos() != 1_000_000_000L)
-        .allSatisfy(
-            each ->
-                assertThat(ScenarioText.of(each, List.of()))
-                    .containsPattern("(n\\d) write k 1\nat \\S+ kill \\1 for"));
+        .allSatisfy(each ->
+            assertThat(ScenarioText.of(each, List.of()))
+                .containsPattern("(n\\d) write k 1\nat \\S+ kill \\1 for"));
   }
 
   @Test

@@ -67,11 +67,11 @@ final class SampleStore {
 
   private static String trial(String name, Instant started, int number) {
     return """
-        {"version":1,"name":"%s","started":"%s","target":"paxos","environment":"%s",\
-        "nodes":["n1","n2","n3"],"workload":{"name":"%s","options":{"keys":%d,"values":"unique"}},\
-        "nemesis":"%s","timeLimitNanos":60000000000,"clients":10,"rate":200.0,"seed":%d,\
-        "command":"./ordeal test --seed %d","versions":{"ordeal":"0.1.0"}}
-        """
+    {"version":1,"name":"%s","started":"%s","target":"paxos","environment":"%s",\
+    "nodes":["n1","n2","n3"],"workload":{"name":"%s","options":{"keys":%d,"values":"unique"}},\
+    "nemesis":"%s","timeLimitNanos":60000000000,"clients":10,"rate":200.0,"seed":%d,\
+    "command":"./ordeal test --seed %d","versions":{"ordeal":"0.1.0"}}
+    """
         .formatted(
             name,
             started,
@@ -106,10 +106,10 @@ final class SampleStore {
         "{\"ok\":%d,\"casMismatch\":10,\"fail\":50,\"info\":%d,\"nanos\":60000000000}"
             .formatted(9_000 + random.nextInt(900), random.nextInt(100));
     return """
-        {"version":1,"all":%1$s,"outsideFaults":%1$s,"underFaults":%1$s,"faults":4,\
-        "faultsNotObserved":0,"recoverySeconds":%2$s,"latencyMedianSeconds":0.004,\
-        "latency99Seconds":0.05}
-        """
+    {"version":1,"all":%1$s,"outsideFaults":%1$s,"underFaults":%1$s,"faults":4,\
+    "faultsNotObserved":0,"recoverySeconds":%2$s,"latencyMedianSeconds":0.004,\
+    "latency99Seconds":0.05}
+    """
         .formatted(
             tally,
             number % 40 == 7

@@ -72,23 +72,17 @@ public final class ContainerFileHooks {
     return files()
         .find(path)
         .map(JavaFiles.Found::seen)
-        .orElseGet(
-            () ->
-                Path.of(
-                        canonicalize(system, Objects.toString(file.getParent(), "/")),
-                        file.getName())
-                    .normalize()
-                    .toString());
+        .orElseGet(() ->
+            Path.of(canonicalize(system, Objects.toString(file.getParent(), "/")), file.getName())
+                .normalize()
+                .toString());
   }
 
   public static int getBooleanAttributes(Object system, File file) {
     return (file.getName().startsWith(".") ? HIDDEN : 0)
         | attempt(file, path -> Files.readAttributes(path, BasicFileAttributes.class))
-            .map(
-                found ->
-                    EXISTS
-                        | (found.isRegularFile() ? REGULAR : 0)
-                        | (found.isDirectory() ? FOLDER : 0))
+            .map(found ->
+                EXISTS | (found.isRegularFile() ? REGULAR : 0) | (found.isDirectory() ? FOLDER : 0))
             .orElse(0);
   }
 

@@ -170,15 +170,14 @@ public final class FileEventHooks {
     event.ifPresent(kind -> Events.before(kind, name));
     DiskAction done = disk.canLosePower() ? change.tell(disk.changes()) : () -> {};
     Running.thread()
-        .setAtReturn(
-            () -> {
-              try {
-                done.run();
-              } catch (IOException e) {
-                throw new UncheckedIOException("cannot follow the change of " + file, e);
-              }
-              event.ifPresent(kind -> Events.after(kind, name));
-            });
+        .setAtReturn(() -> {
+          try {
+            done.run();
+          } catch (IOException e) {
+            throw new UncheckedIOException("cannot follow the change of " + file, e);
+          }
+          event.ifPresent(kind -> Events.after(kind, name));
+        });
   }
 
   // ---- called when these methods return

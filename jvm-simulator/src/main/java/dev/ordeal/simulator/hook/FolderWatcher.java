@@ -143,15 +143,14 @@ final class FolderWatcher implements WatchService {
       before.keySet().stream()
           .filter(name -> !files.containsKey(name))
           .forEach(name -> add(ENTRY_DELETE, name));
-      files.forEach(
-          (name, version) -> {
-            if (!before.containsKey(name)) {
-              add(ENTRY_CREATE, name);
-            }
-            if (before.containsKey(name) ? !version.equals(before.get(name)) : version.size() > 0) {
-              add(ENTRY_MODIFY, name);
-            }
-          });
+      files.forEach((name, version) -> {
+        if (!before.containsKey(name)) {
+          add(ENTRY_CREATE, name);
+        }
+        if (before.containsKey(name) ? !version.equals(before.get(name)) : version.size() > 0) {
+          add(ENTRY_MODIFY, name);
+        }
+      });
       signal();
     }
 

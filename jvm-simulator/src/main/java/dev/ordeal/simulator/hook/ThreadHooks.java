@@ -181,10 +181,9 @@ public final class ThreadHooks {
     StackTraceElement[] stack = new Throwable().getStackTrace();
     return Stream.concat(
             Stream.of(stack)
-                .filter(
-                    frame ->
-                        frame.getModuleName() == null
-                            && !frame.getClassName().startsWith("dev.ordeal.simulator."))
+                .filter(frame ->
+                    frame.getModuleName() == null
+                        && !frame.getClassName().startsWith("dev.ordeal.simulator."))
                 .limit(1),
             Stream.of(stack)
                 .filter(

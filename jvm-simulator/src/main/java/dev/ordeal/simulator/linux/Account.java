@@ -32,10 +32,9 @@ record Account(Owner owner, List<Integer> groups, String home) {
     int group = user.map(row -> parse(row.get(GROUP_OF_USER))).orElse(0);
     Stream<Integer> others =
         rows(groupFile, MEMBERS)
-            .filter(
-                row ->
-                    user.isPresent()
-                        && List.of(row.get(MEMBERS).split(",")).contains(user.get().get(0)))
+            .filter(row ->
+                user.isPresent()
+                    && List.of(row.get(MEMBERS).split(",")).contains(user.get().get(0)))
             .map(row -> parse(row.get(NUMBER)));
     return new Account(
         new Owner(id, group),

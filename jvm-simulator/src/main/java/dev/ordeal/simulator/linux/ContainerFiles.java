@@ -83,11 +83,10 @@ public final class ContainerFiles {
   }
 
   void create() throws IOException {
-    using(
-        () -> {
-          mounts.mountAll(this);
-          return null;
-        });
+    using(() -> {
+      mounts.mountAll(this);
+      return null;
+    });
   }
 
   /** Fills what is in memory, for a program that starts. */
@@ -169,16 +168,15 @@ public final class ContainerFiles {
 
   /** Returns the sorted names in a folder; none if there is no such folder. */
   public List<String> list(String path) throws IOException {
-    return using(
-        () -> {
-          List<String> names = new ArrayList<>();
-          for (Inode folder : find(path).filter(Inode::isFolder).stream().toList()) {
-            for (String name : files.table(folder.name).names(folder)) {
-              files.find(folder.name.child(name)).ifPresent(file -> names.add(name));
-            }
-          }
-          return names;
-        });
+    return using(() -> {
+      List<String> names = new ArrayList<>();
+      for (Inode folder : find(path).filter(Inode::isFolder).stream().toList()) {
+        for (String name : files.table(folder.name).names(folder)) {
+          files.find(folder.name.child(name)).ifPresent(file -> names.add(name));
+        }
+      }
+      return names;
+    });
   }
 
   /** Returns where the real machine has what is written at a path. It may not exist. */
@@ -188,10 +186,9 @@ public final class ContainerFiles {
 
   /** Looks up {@code user[:group]}. */
   Account account(String user) throws IOException {
-    return using(
-        () ->
-            Account.of(user, text("/etc/passwd"), text("/etc/group"))
-                .alsoIn(settings().options().groups(), text("/etc/group")));
+    return using(() ->
+        Account.of(user, text("/etc/passwd"), text("/etc/group"))
+            .alsoIn(settings().options().groups(), text("/etc/group")));
   }
 
   /** The same before all is mounted, when a mount may still bring the user's name. */
@@ -285,9 +282,8 @@ public final class ContainerFiles {
     }
     return found
         .filter(Inode::isFolder)
-        .orElseThrow(
-            () ->
-                new IOException(seen + " is a file in the container, and cannot become a folder"));
+        .orElseThrow(() ->
+            new IOException(seen + " is a file in the container, and cannot become a folder"));
   }
 
   /** Creates a folder in another one, unless its name is taken. */

@@ -36,10 +36,8 @@ final class DescriptorCalls {
 
   private long close(Call call) throws IOException {
     if (call.descriptors().find(call.intArg(0)).orElse(null) instanceof RegularFile file) {
-      Unsimulated.run(
-          () ->
-              Cpu.CURRENT.beforeClose(
-                  call.task().tracee(), call.intArg(0), file.inode.name.text()));
+      Unsimulated.run(() ->
+          Cpu.CURRENT.beforeClose(call.task().tracee(), call.intArg(0), file.inode.name.text()));
     }
     call.descriptors().remove(call.intArg(0));
     return call.pass();

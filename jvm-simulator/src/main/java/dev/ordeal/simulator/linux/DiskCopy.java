@@ -65,11 +65,10 @@ public final class DiskCopy {
   public static boolean fits(ContainerFiles container) {
     return container.settings().volumes().stream()
         .filter(mount -> mount.volume().isShared())
-        .allMatch(
-            mount ->
-                mount.readOnly()
-                    && mount.volume().source().isPresent()
-                    && !mount.volume().layer().orElseThrow().isWritten());
+        .allMatch(mount ->
+            mount.readOnly()
+                && mount.volume().source().isPresent()
+                && !mount.volume().layer().orElseThrow().isWritten());
   }
 
   /** Replaces the files of a container that {@link #fits} and has not started yet. */

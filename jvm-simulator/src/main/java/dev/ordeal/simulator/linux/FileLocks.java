@@ -51,11 +51,8 @@ final class FileLocks {
   /** Returns a lock of another owner that stands in the way. */
   Optional<Lock> obstacle(Lock wanted) {
     return held.stream()
-        .filter(
-            lock ->
-                wanted.type != Type.NONE
-                    && !lock.owner.equals(wanted.owner)
-                    && lock.overlaps(wanted))
+        .filter(lock ->
+            wanted.type != Type.NONE && !lock.owner.equals(wanted.owner) && lock.overlaps(wanted))
         .filter(lock -> lock.type == Type.EXCLUSIVE || wanted.type == Type.EXCLUSIVE)
         .findFirst();
   }

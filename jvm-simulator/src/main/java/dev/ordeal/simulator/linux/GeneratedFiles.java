@@ -86,11 +86,10 @@ final class GeneratedFiles {
     Optional<GeneratedFile> found = Optional.of(new GeneratedFile.Folder(root(reader)::entries));
     for (String name : path.substring(1).split("/", -1)) {
       found =
-          found.map(
-              each ->
-                  each instanceof GeneratedFile.Folder folder
-                      ? folder.entries().get().get(name)
-                      : null);
+          found.map(each ->
+              each instanceof GeneratedFile.Folder folder
+                  ? folder.entries().get().get(name)
+                  : null);
     }
     return found;
   }
@@ -131,12 +130,11 @@ final class GeneratedFiles {
   /** Another process may still read the old file. */
   private void replace(RealPath name, String text) throws IOException {
     Path file = files.path(name);
-    Unsimulated.run(
-        () -> {
-          Files.createDirectories(file.getParent());
-          Files.deleteIfExists(file);
-          Files.writeString(file, text, StandardCharsets.ISO_8859_1);
-        });
+    Unsimulated.run(() -> {
+      Files.createDirectories(file.getParent());
+      Files.deleteIfExists(file);
+      Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+    });
     files.table(name).deleted(name);
   }
 

@@ -190,10 +190,8 @@ public final class HostFiles {
   public boolean spareSharedVolumes() {
     List<Layer> spared =
         layers().stream()
-            .filter(
-                layer ->
-                    (layer.inodes().disk() != disk || layer.inodes().isInUse())
-                        && layer.isWritten())
+            .filter(layer ->
+                (layer.inodes().disk() != disk || layer.inodes().isInUse()) && layer.isWritten())
             .toList();
     spared.forEach(Layer::sync);
     return !spared.isEmpty();
@@ -203,11 +201,10 @@ public final class HostFiles {
   public List<Path> sharedVolumes() {
     return container.stream()
         .flatMap(files -> files.settings().mounts().stream())
-        .flatMap(
-            mount ->
-                mount instanceof Mount.OfVolume given && given.volume().isShared()
-                    ? given.volume().layer().stream()
-                    : Stream.empty())
+        .flatMap(mount ->
+            mount instanceof Mount.OfVolume given && given.volume().isShared()
+                ? given.volume().layer().stream()
+                : Stream.empty())
         .map(layer -> path(layer.top()))
         .toList();
   }

@@ -95,16 +95,15 @@ final class Inotify extends Pollable {
   /** Tells of an event of a file, or of a name in it. */
   void tell(Inode file, int event, int cookie, String name) {
     watchOf(file)
-        .ifPresent(
-            watch -> {
-              boolean isWanted = (watch.mask & event & ALL_EVENTS) != 0;
-              if (isWanted) {
-                add(new Event(watch.number, event, cookie, name));
-              }
-              if (event == IN_DELETE_SELF || (isWanted && (watch.mask & IN_ONESHOT) != 0)) {
-                remove(watch);
-              }
-            });
+        .ifPresent(watch -> {
+          boolean isWanted = (watch.mask & event & ALL_EVENTS) != 0;
+          if (isWanted) {
+            add(new Event(watch.number, event, cookie, name));
+          }
+          if (event == IN_DELETE_SELF || (isWanted && (watch.mask & IN_ONESHOT) != 0)) {
+            remove(watch);
+          }
+        });
   }
 
   private void add(Event event) {

@@ -77,17 +77,16 @@ public final class JavaFiles {
     FileSystem files = process.kernel().files();
     process
         .call(Sys.STAT)
-        .run(
-            call -> {
-              call.mention(path);
-              Location at = files.paths().target(call, PathArgument.of(path));
-              found.add(
-                  new Found(
-                      at.seen(),
-                      files.content(at.existing()),
-                      at.existing().content().area() != RealPath.Area.OUTSIDE));
-              return 0;
-            });
+        .run(call -> {
+          call.mention(path);
+          Location at = files.paths().target(call, PathArgument.of(path));
+          found.add(
+              new Found(
+                  at.seen(),
+                  files.content(at.existing()),
+                  at.existing().content().area() != RealPath.Area.OUTSIDE));
+          return 0;
+        });
     return found.stream().findFirst();
   }
 
@@ -100,11 +99,10 @@ public final class JavaFiles {
     List<String> names = new ArrayList<>();
     process
         .call(Sys.GETDENTS64)
-        .run(
-            call -> {
-              names.addAll(process.kernel().files().names(call, folder.in(call)));
-              return 0;
-            });
+        .run(call -> {
+          names.addAll(process.kernel().files().names(call, folder.in(call)));
+          return 0;
+        });
     return names;
   }
 
@@ -144,9 +142,8 @@ public final class JavaFiles {
   private boolean hasOutdatedReader(Inode file) {
     return inKernel.values().stream()
         .map(process.task().process().descriptors()::get)
-        .anyMatch(
-            open ->
-                open instanceof RegularFile reader && reader.inode == file && reader.isOutdated());
+        .anyMatch(open ->
+            open instanceof RegularFile reader && reader.inode == file && reader.isOutdated());
   }
 
   /** Hears that the JDK has made a copy of a descriptor. */
@@ -203,9 +200,8 @@ public final class JavaFiles {
           process
               .call(Sys.PWRITE64)
               .file(number)
-              .run(
-                  call ->
-                      call.description(0, OpenFile.class, Errno.ESPIPE).writeAt(call, rest, at));
+              .run(call ->
+                  call.description(0, OpenFile.class, Errno.ESPIPE).writeAt(call, rest, at));
       if (count < 0) {
         return done > 0 && count == Errno.ENOSPC.result() ? done : count;
       }

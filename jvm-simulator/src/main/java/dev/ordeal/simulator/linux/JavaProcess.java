@@ -177,12 +177,11 @@ public final class JavaProcess implements Sandbox {
   public void host(SimulatedProcess program, Consumer<String> refused) {
     onRefusal = refused;
     task.process().markHosted();
-    atExit(
-        () -> {
-          kernel.tasks().removeIf(each -> each.process() == task.process());
-          program.end(SimulatedProcess.KILLED);
-          files.closeAll();
-        });
+    atExit(() -> {
+      kernel.tasks().removeIf(each -> each.process() == task.process());
+      program.end(SimulatedProcess.KILLED);
+      files.closeAll();
+    });
     signals.begin();
     while (exitCode.isEmpty()) {
       task.awaitUninterruptibly(

@@ -32,17 +32,16 @@ public final class JavaSignals {
 
     /** Programs call the handler that they have replaced. */
     private static final Object TERMINATOR =
-        Unsimulated.get(
-            () ->
-                Proxy.newProxyInstance(
-                    null,
-                    new Class<?>[] {HANDLER},
-                    (proxy, method, arguments) -> {
-                      if (method.getDeclaringClass() == HANDLER) {
-                        shutDown((int) NUMBER.get(arguments[0]));
-                      }
-                      return method.invoke(DEFAULT, arguments);
-                    }));
+        Unsimulated.get(() ->
+            Proxy.newProxyInstance(
+                null,
+                new Class<?>[] {HANDLER},
+                (proxy, method, arguments) -> {
+                  if (method.getDeclaringClass() == HANDLER) {
+                    shutDown((int) NUMBER.get(arguments[0]));
+                  }
+                  return method.invoke(DEFAULT, arguments);
+                }));
   }
 
   private record Handler(Object signal, Object handler) {}

@@ -45,10 +45,9 @@ record Layer(RealPath top, InodeTable inodes) {
 
   /** Puts its files out of the reach of a power failure. */
   void sync() {
-    Unsimulated.get(
-        () -> {
-          inodes.disk().sync(path());
-          return null;
-        });
+    Unsimulated.get(() -> {
+      inodes.disk().sync(path());
+      return null;
+    });
   }
 }

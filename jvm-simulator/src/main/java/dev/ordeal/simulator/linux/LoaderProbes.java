@@ -60,9 +60,8 @@ final class LoaderProbes {
 
   /** Some versions of glibc leave a slash after the folder. */
   private static int weighStat(Call call, int path, Optional<String> free) {
-    return free.filter(
-                folder ->
-                    call.memory().readText(call.arg(path)).replaceFirst("/$", "").equals(folder))
+    return free.filter(folder ->
+            call.memory().readText(call.arg(path)).replaceFirst("/$", "").equals(folder))
             .isPresent()
         ? 0
         : 1;

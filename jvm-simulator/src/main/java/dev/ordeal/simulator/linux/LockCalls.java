@@ -102,13 +102,12 @@ final class LockCalls {
     answer.putShort(
         TYPE,
         (short) TYPES.indexOf(obstacle.map(FileLocks.Lock::type).orElse(FileLocks.Type.NONE)));
-    obstacle.ifPresent(
-        lock ->
-            answer
-                .putShort(WHENCE, (short) OpenFile.SEEK_SET)
-                .putLong(START, lock.from())
-                .putLong(LENGTH, lock.to() == Long.MAX_VALUE ? 0 : lock.to() - lock.from())
-                .putInt(PID, lock.owner() instanceof LinuxProcess process ? process.id() : -1));
+    obstacle.ifPresent(lock ->
+        answer
+            .putShort(WHENCE, (short) OpenFile.SEEK_SET)
+            .putLong(START, lock.from())
+            .putLong(LENGTH, lock.to() == Long.MAX_VALUE ? 0 : lock.to() - lock.from())
+            .putInt(PID, lock.owner() instanceof LinuxProcess process ? process.id() : -1));
     call.memory().write(call.arg(2), bytes);
     return 0;
   }

@@ -40,10 +40,9 @@ final class MachineMounts {
     Stream<String> named =
         command
             .texts()
-            .flatMap(
-                text ->
-                    Stream.of("[=:]", "[=:,;\\s'\"]")
-                        .flatMap(between -> Stream.of(text.split(between, -1))))
+            .flatMap(text ->
+                Stream.of("[=:]", "[=:,;\\s'\"]")
+                    .flatMap(between -> Stream.of(text.split(between, -1))))
             .filter(PRIVATE.asPredicate())
             .filter(path -> Files.isRegularFile(real.apply(path)));
     return Stream.concat(

@@ -87,11 +87,10 @@ final class MappingCalls {
     forget(call, start, start + call.arg(2));
     old.stream()
         .findFirst()
-        .ifPresent(
-            part ->
-                add(
-                    call,
-                    new Mapping(part.file, start, start + call.arg(2), part.offset, part.writes)));
+        .ifPresent(part ->
+            add(
+                call,
+                new Mapping(part.file, start, start + call.arg(2), part.offset, part.writes)));
     return start;
   }
 

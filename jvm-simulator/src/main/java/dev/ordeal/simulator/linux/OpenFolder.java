@@ -103,12 +103,11 @@ final class OpenFolder extends OpenFile {
     files
         .prepared()
         .below(inode.name)
-        .forEach(
-            (name, file) -> {
-              if (!name.contains("/")) {
-                found.add(new Entry(name, file.number(), Inode.S_IFREG));
-              }
-            });
+        .forEach((name, file) -> {
+          if (!name.contains("/")) {
+            found.add(new Entry(name, file.number(), Inode.S_IFREG));
+          }
+        });
     found.subList(DOTS.size(), found.size()).sort(Comparator.comparing(Entry::name));
     return found;
   }

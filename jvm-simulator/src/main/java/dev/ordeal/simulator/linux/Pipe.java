@@ -61,11 +61,10 @@ final class Pipe {
       int writersBefore = writersEver;
       if (waits && (readers.isEmpty() || writers.isEmpty())) {
         call.task()
-            .await(
-                () ->
-                    mode == Description.O_WRONLY
-                        ? readersEver > readersBefore
-                        : writersEver > writersBefore);
+            .await(() ->
+                mode == Description.O_WRONLY
+                    ? readersEver > readersBefore
+                    : writersEver > writersBefore);
       }
       return end.open(call, flags);
     } finally {

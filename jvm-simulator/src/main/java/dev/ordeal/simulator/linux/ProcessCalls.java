@@ -95,10 +95,8 @@ final class ProcessCalls {
         call.task()
             .tracee()
             .fork((flags & REAL_FLAGS) | CLONE_PARENT, stack, call.arg(CLONING.threadPointer()))
-            .orElseThrow(
-                () ->
-                    new TracingException(
-                        "the real machine cannot start another process or thread"));
+            .orElseThrow(() ->
+                new TracingException("the real machine cannot start another process or thread"));
     int id = kernel.nextId();
     LinuxProcess process = isThread ? call.process() : call.process().fork(id, tracee.process());
     Task child = process.addTask(id, tracee);
@@ -171,10 +169,9 @@ final class ProcessCalls {
     call.reply(
         2,
         awaitChild(call, target, call.intArg(3))
-            .map(
-                child ->
-                    Signal.ofChild(child.id(), child.status().orElseThrow())
-                        .info(child.credentials().users().real()))
+            .map(child ->
+                Signal.ofChild(child.id(), child.status().orElseThrow())
+                    .info(child.credentials().users().real()))
             .orElse(new byte[Ptrace.SIGNAL_INFO_BYTES]));
     return call.reply(4, new byte[MachineCalls.RUSAGE_BYTES]);
   }

@@ -173,21 +173,21 @@ final class ProcessViews {
 
   private String status(Subject subject) {
     return """
-        Name:\t%s
-        State:\t%s
-        Tgid:\t%s
-        Pid:\t%s
-        PPid:\t%s
-        TracerPid:\t0
-        %6$s
-        VmSize:\t%7$s kB
-        VmHWM:\t%7$s kB
-        VmRSS:\t%7$s kB
-        Threads:\t%8$s
-        Cpus_allowed_list:\t%9$s
-        voluntary_ctxt_switches:\t0
-        nonvoluntary_ctxt_switches:\t0
-        """
+    Name:\t%s
+    State:\t%s
+    Tgid:\t%s
+    Pid:\t%s
+    PPid:\t%s
+    TracerPid:\t0
+    %6$s
+    VmSize:\t%7$s kB
+    VmHWM:\t%7$s kB
+    VmRSS:\t%7$s kB
+    Threads:\t%8$s
+    Cpus_allowed_list:\t%9$s
+    voluntary_ctxt_switches:\t0
+    nonvoluntary_ctxt_switches:\t0
+    """
             .formatted(
                 subject.name,
                 subject.state,

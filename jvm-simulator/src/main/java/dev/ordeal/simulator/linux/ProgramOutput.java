@@ -106,13 +106,12 @@ final class ProgramOutput {
   /** Returns that line if a process has exited as after a panic of Go or Rust. */
   Optional<String> panic(ExitStatus status) {
     return crash()
-        .filter(
-            line ->
-                switch (status.shellCode()) {
-                  case GO_PANIC -> line.startsWith("panic: ") || line.startsWith("fatal error: ");
-                  case RUST_PANIC -> line.contains(" panicked at ");
-                  default -> false;
-                });
+        .filter(line ->
+            switch (status.shellCode()) {
+              case GO_PANIC -> line.startsWith("panic: ") || line.startsWith("fatal error: ");
+              case RUST_PANIC -> line.contains(" panicked at ");
+              default -> false;
+            });
   }
 
   List<String> tail() {
@@ -125,11 +124,10 @@ final class ProgramOutput {
    */
   Optional<String> lastWords() {
     return crash()
-        .or(
-            () ->
-                recent.stream()
-                    .filter(line -> FATAL_ERRORS.stream().anyMatch(line::contains))
-                    .findFirst())
+        .or(() ->
+            recent.stream()
+                .filter(line -> FATAL_ERRORS.stream().anyMatch(line::contains))
+                .findFirst())
         .or(() -> recent.stream().findFirst())
         .map(ProgramOutput::shortened);
   }

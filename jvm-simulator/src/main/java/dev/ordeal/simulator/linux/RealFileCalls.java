@@ -144,12 +144,11 @@ final class RealFileCalls {
   private static String withRealIds(Kernel kernel, String path) {
     return TASK_ID
         .matcher(path)
-        .replaceAll(
-            id ->
-                kernel
-                    .task(Integer.parseInt(id.group()))
-                    .map(task -> String.valueOf(task.tracee().id()))
-                    .orElse(id.group()));
+        .replaceAll(id ->
+            kernel
+                .task(Integer.parseInt(id.group()))
+                .map(task -> String.valueOf(task.tracee().id()))
+                .orElse(id.group()));
   }
 
   /**

@@ -53,11 +53,10 @@ final class SemaphoreCalls {
 
     void undoAtExit(LinuxProcess process, int change) {
       if (!undo.containsKey(process.id())) {
-        process.atExit(
-            () -> {
-              value = Math.max(0, value + undo.getOrDefault(process.id(), 0));
-              undo.remove(process.id());
-            });
+        process.atExit(() -> {
+          value = Math.max(0, value + undo.getOrDefault(process.id(), 0));
+          undo.remove(process.id());
+        });
       }
       undo.merge(process.id(), -change, Integer::sum);
     }

@@ -16,10 +16,9 @@ record SharedMapping(long start, long end, long offset, String device, long inod
   /** Returns those of a process, as the real kernel lists them. */
   static List<SharedMapping> of(LinuxProcess process) throws IOException {
     List<String> lines =
-        Unsimulated.get(
-            () ->
-                Files.readAllLines(
-                    Path.of("/proc/" + process.realId() + "/maps"), StandardCharsets.ISO_8859_1));
+        Unsimulated.get(() ->
+            Files.readAllLines(
+                Path.of("/proc/" + process.realId() + "/maps"), StandardCharsets.ISO_8859_1));
     return lines.stream()
         .filter(line -> line.charAt(line.indexOf(' ') + "rwxs".length()) == 's')
         .map(SharedMapping::parse)

@@ -135,11 +135,10 @@ final class SignalCalls {
             : call.intArg(0);
     List<LinuxProcess> receivers =
         kernel.processes().stream()
-            .filter(
-                each ->
-                    target == ALL_PROCESSES
-                        ? each != call.process() && !each.isInit()
-                        : call.process().means(target, each))
+            .filter(each ->
+                target == ALL_PROCESSES
+                    ? each != call.process() && !each.isInit()
+                    : call.process().means(target, each))
             .toList();
     List<LinuxProcess> allowed =
         receivers.stream()

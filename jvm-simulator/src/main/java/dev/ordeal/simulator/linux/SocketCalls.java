@@ -63,20 +63,18 @@ final class SocketCalls {
     table.simulate(Sys.GETPEERNAME, succeeding(this::peerName));
     table.simulate(
         Sys.SETSOCKOPT,
-        succeeding(
-            call ->
-                socket(call)
-                    .settings
-                    .set(call.intArg(1), call.intArg(2), read(call, call.arg(3), call.intArg(4)))));
+        succeeding(call ->
+            socket(call)
+                .settings
+                .set(call.intArg(1), call.intArg(2), read(call, call.arg(3), call.intArg(4)))));
     table.simulate(
         Sys.GETSOCKOPT,
-        succeeding(
-            call ->
-                reply(
-                    call,
-                    call.arg(3),
-                    call.arg(4),
-                    socket(call).settings.get(call.intArg(1), call.intArg(2)))));
+        succeeding(call ->
+            reply(
+                call,
+                call.arg(3),
+                call.arg(4),
+                socket(call).settings.get(call.intArg(1), call.intArg(2)))));
     table.simulate(
         Sys.SENDTO,
         call ->

@@ -42,11 +42,10 @@ final class SocketViews {
 
   private int userOf(LinuxSocket socket) {
     return kernel.processes().stream()
-        .filter(
-            each ->
-                each.descriptors().numbers().stream()
-                    .map(each.descriptors()::get)
-                    .anyMatch(socket::equals))
+        .filter(each ->
+            each.descriptors().numbers().stream()
+                .map(each.descriptors()::get)
+                .anyMatch(socket::equals))
         .findFirst()
         .orElseThrow()
         .credentials()

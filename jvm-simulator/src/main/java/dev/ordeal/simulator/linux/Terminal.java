@@ -114,11 +114,10 @@ final class Terminal {
   }
 
   private void signalForeground(int number) {
-    session.ifPresent(
-        own ->
-            kernel.processes().stream()
-                .filter(each -> each.group() == own.foreground)
-                .forEach(each -> signal(each, number)));
+    session.ifPresent(own ->
+        kernel.processes().stream()
+            .filter(each -> each.group() == own.foreground)
+            .forEach(each -> signal(each, number)));
   }
 
   private void signal(LinuxProcess process, int number) {

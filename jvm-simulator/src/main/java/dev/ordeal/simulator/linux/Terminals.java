@@ -26,11 +26,9 @@ final class Terminals {
 
   private GeneratedFile.Tree slaves() {
     GeneratedFile.Tree pts = new GeneratedFile.Tree();
-    all.forEach(
-        each ->
-            pts.add(
-                String.valueOf(each.index()),
-                new GeneratedFile.Driver(each.inode(), each::openSlave)));
+    all.forEach(each ->
+        pts.add(
+            String.valueOf(each.index()), new GeneratedFile.Driver(each.inode(), each::openSlave)));
     return pts;
   }
 

@@ -12,8 +12,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Lets platform threads take turns with the thread that has created it, since an ordinary JVM does not
- * let us schedule virtual threads. Linux takes requests of ptrace only from that thread, so the others hand them over.
+ * Lets platform threads take turns with the thread that has created it, since an ordinary JVM does
+ * not let us schedule virtual threads. Linux takes requests of ptrace only from that thread, so the
+ * others hand them over.
  */
 public final class TracerThread implements NativeAccess, AutoCloseable {
   private final NativeAccess linux = new ForeignAccess();

@@ -23,10 +23,9 @@ public final class Unsimulated {
   }
 
   static void run(DiskAction work) throws IOException {
-    get(
-        () -> {
-          work.run();
-          return null;
-        });
+    get(() -> {
+      work.run();
+      return null;
+    });
   }
 }

@@ -60,23 +60,22 @@ final class AsynchronousGroup extends AsynchronousChannelGroup {
       throw new ShutdownChannelGroupException();
     }
     operations++;
-    inThread(
-        () -> {
-          Runnable answer;
-          try {
-            V result = operation.call();
-            answer = () -> handler.completed(result, attachment);
-          } catch (Exception e) {
-            answer = () -> handler.failed(e, attachment);
-          }
-          if (pool == null || pool.isShutdown()) {
-            answer.run();
-          } else {
-            pool.execute(answer);
-          }
-          operations--;
-          endIfEmpty();
-        });
+    inThread(() -> {
+      Runnable answer;
+      try {
+        V result = operation.call();
+        answer = () -> handler.completed(result, attachment);
+      } catch (Exception e) {
+        answer = () -> handler.failed(e, attachment);
+      }
+      if (pool == null || pool.isShutdown()) {
+        answer.run();
+      } else {
+        pool.execute(answer);
+      }
+      operations--;
+      endIfEmpty();
+    });
   }
 
   /** Begins an operation that blocks; cancelling it with an interrupt closes its channel. */

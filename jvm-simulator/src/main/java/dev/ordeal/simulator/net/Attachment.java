@@ -31,8 +31,7 @@ public record Attachment(Map<String, List<String>> names, Map<String, InetAddres
   Stream<String> namesFor(Optional<Attachment> other) {
     return names.keySet().stream()
         .filter(network -> other.isEmpty() || other.get().names.containsKey(network))
-        .flatMap(
-            network ->
-                names.get(network).stream().flatMap(name -> Stream.of(name + "." + network, name)));
+        .flatMap(network ->
+            names.get(network).stream().flatMap(name -> Stream.of(name + "." + network, name)));
   }
 }

@@ -442,12 +442,11 @@ final class Endpoint extends Waiters implements Awaited {
   /** Lets a probe reach the peer's host, which answers with a reset if the socket is gone. */
   void probePeer() {
     if (peer.isGone() && !ended) {
-      peer.sender.send(
-          () -> {
-            if (!ended) {
-              wasReset();
-            }
-          });
+      peer.sender.send(() -> {
+        if (!ended) {
+          wasReset();
+        }
+      });
     }
   }
 

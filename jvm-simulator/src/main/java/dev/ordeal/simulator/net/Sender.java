@@ -71,12 +71,11 @@ final class Sender {
         || (stalled && link.backsOff() && (!link.isOpen() || retries > 0))) {
       waiting.add(packet);
     } else if (link.holdsPackets()) {
-      link.hold(
-          () -> {
-            if (before == discards && !endpoint.hasLostPeer()) {
-              packet.run();
-            }
-          });
+      link.hold(() -> {
+        if (before == discards && !endpoint.hasLostPeer()) {
+          packet.run();
+        }
+      });
     } else {
       acknowledgementLost |= stalled;
       packet.run();

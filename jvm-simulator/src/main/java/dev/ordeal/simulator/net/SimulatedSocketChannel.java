@@ -109,11 +109,10 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
   /** Connects in blocking mode, within a time-out; closes the channel if that fails. */
   void connect(InetSocketAddress to, int timeoutMillis) throws IOException {
     try {
-      blocking(
-          () -> {
-            endpoint.connect(to, timeoutMillis);
-            return true;
-          });
+      blocking(() -> {
+        endpoint.connect(to, timeoutMillis);
+        return true;
+      });
     } catch (IOException e) {
       close();
       throw e;

@@ -284,28 +284,26 @@ public final class HostDisk {
 
   /** The same for the files below a real path, and for all names. */
   public void sync(Path top) {
-    unchecked(
-        () -> {
-          changes.commit();
-          for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
-            if (file.getKey().startsWith(top)) {
-              keep(file.getKey(), file.getValue().read());
-            }
-          }
-        });
+    unchecked(() -> {
+      changes.commit();
+      for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
+        if (file.getKey().startsWith(top)) {
+          keep(file.getKey(), file.getValue().read());
+        }
+      }
+    });
   }
 
   /** Marks files that the harness wrote as durable, such as those a program needs to start. */
   public void syncForeign() {
-    unchecked(
-        () -> {
-          for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
-            if (file.getValue().isForeign()) {
-              changes.commit();
-              keep(file.getKey(), file.getValue().read());
-            }
-          }
-        });
+    unchecked(() -> {
+      for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
+        if (file.getValue().isForeign()) {
+          changes.commit();
+          keep(file.getKey(), file.getValue().read());
+        }
+      }
+    });
   }
 
   /**
@@ -313,28 +311,27 @@ public final class HostDisk {
    * Called now and then.
    */
   public void writeBack() {
-    unchecked(
-        () -> {
-          if (!losesRenames) {
-            changes.commit();
-          }
-          BitSet visited = new BitSet();
-          for (Map.Entry<Path, DiskFile> named : all().entrySet()) {
-            DiskFile file = named.getValue();
-            // A file can have several names.
-            if (!visited.get(file.index()) && file.writeBack()) {
-              settled(file);
-            }
-            visited.set(file.index());
-            if (file.onDisk().isPresent()) {
-              forcedNames.add(named.getKey());
-            }
-          }
-          // An undone change can bring a deleted file back.
-          if (journal == null || journal.isCommitted()) {
-            files.dropDeleted().forEach(this::settled);
-          }
-        });
+    unchecked(() -> {
+      if (!losesRenames) {
+        changes.commit();
+      }
+      BitSet visited = new BitSet();
+      for (Map.Entry<Path, DiskFile> named : all().entrySet()) {
+        DiskFile file = named.getValue();
+        // A file can have several names.
+        if (!visited.get(file.index()) && file.writeBack()) {
+          settled(file);
+        }
+        visited.set(file.index());
+        if (file.onDisk().isPresent()) {
+          forcedNames.add(named.getKey());
+        }
+      }
+      // An undone change can bring a deleted file back.
+      if (journal == null || journal.isCommitted()) {
+        files.dropDeleted().forEach(this::settled);
+      }
+    });
   }
 
   private Map<Path, DiskFile> all() throws IOException {

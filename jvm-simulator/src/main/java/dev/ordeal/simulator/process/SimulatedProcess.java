@@ -262,12 +262,11 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   public ExecutorService filePool() {
     if (filePool == null) {
       filePool =
-          Executors.newCachedThreadPool(
-              task -> {
-                Thread thread = new Thread(task);
-                thread.setDaemon(true);
-                return thread;
-              });
+          Executors.newCachedThreadPool(task -> {
+            Thread thread = new Thread(task);
+            thread.setDaemon(true);
+            return thread;
+          });
     }
     return filePool;
   }

@@ -20,12 +20,11 @@ public final class SystemProperties extends Properties {
 
   /** Adds the properties that were given with {@code -D}. */
   public void give(Map<String, String> given) {
-    given.forEach(
-        (name, value) -> {
-          if (!Objects.equals(put(name, value), value) && OF_JDK.matcher(name).matches()) {
-            unread.add(name);
-          }
-        });
+    given.forEach((name, value) -> {
+      if (!Objects.equals(put(name, value), value) && OF_JDK.matcher(name).matches()) {
+        unread.add(name);
+      }
+    });
   }
 
   @Override

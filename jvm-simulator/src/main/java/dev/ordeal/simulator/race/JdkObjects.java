@@ -87,11 +87,10 @@ public final class JdkObjects {
         Stream.<Class<?>>iterate(
                 type, each -> each.getPackageName().equals("java.util"), Class::getSuperclass)
             .flatMap(each -> Stream.of(each.getDeclaredFields()))
-            .filter(
-                field ->
-                    BACKING.contains(field.getName())
-                        && !field.getType().isPrimitive()
-                        && field.trySetAccessible())
+            .filter(field ->
+                BACKING.contains(field.getName())
+                    && !field.getType().isPrimitive()
+                    && field.trySetAccessible())
             .findFirst());
   }
 }

@@ -72,12 +72,11 @@ final class Stops {
   void stop(Switch line, Object object, String where) {
     Stop stop = new Stop(line, loop.current(), object, where, loop.now());
     String text = line.toString();
-    loop.suspend(
-        () -> {
-          open.add(stop);
-          landed.putIfAbsent(text, stop);
-          loop.at(loop.later(line.nanos()), () -> end(stop));
-        });
+    loop.suspend(() -> {
+      open.add(stop);
+      landed.putIfAbsent(text, stop);
+      loop.at(loop.later(line.nanos()), () -> end(stop));
+    });
     open.remove(stop);
   }
 

@@ -219,14 +219,13 @@ public final class Switcher {
           frames.stream()
               .filter(frame -> !frame.getClassName().startsWith("java."))
               .limit(1)
-              .anyMatch(
-                  frame ->
-                      Place.of(
-                              frame.getClassName() + "." + frame.getMethodName(),
-                              Math.max(0, frame.getLineNumber()),
-                              at.action(),
-                              at.member())
-                          .equals(at));
+              .anyMatch(frame ->
+                  Place.of(
+                          frame.getClassName() + "." + frame.getMethodName(),
+                          Math.max(0, frame.getLineNumber()),
+                          at.action(),
+                          at.member())
+                      .equals(at));
       if (isSameCall) {
         stops.stop(
             call.line,
@@ -245,11 +244,10 @@ public final class Switcher {
   private void seen(PlaceState at, Conflict conflict) {
     if (mode == Mode.DRAW) {
       draw.at(at, conflict)
-          .ifPresent(
-              line -> {
-                lines.add(line);
-                at.switches.add(line);
-              });
+          .ifPresent(line -> {
+            lines.add(line);
+            at.switches.add(line);
+          });
     }
   }
 }

@@ -17,10 +17,8 @@ final class ThreadDump {
       StackTraceElement[] stack = thread.virtual().getStackTrace();
       text.append(name(thread)).append(' ').append(thread.virtual().getState()).append('\n');
       awaited(thread, holders)
-          .ifPresent(
-              what ->
-                  text.append(
-                      "    waits for %s in %s\n".formatted(what, StuckThreads.place(stack))));
+          .ifPresent(what ->
+              text.append("    waits for %s in %s\n".formatted(what, StuckThreads.place(stack))));
       for (StackTraceElement frame : stack) {
         text.append("    at ").append(frame).append('\n');
       }

@@ -25,7 +25,9 @@ public final class Library {
     }
     System.load(library.toString());
     System.load(library.toString());
-    Optional<?> function = SymbolLookup.loaderLookup().find(
+    Optional<?> function =
+        SymbolLookup.loaderLookup()
+            .find(
                 arguments.length > 1
                     ? "Java_com_sun_security_auth_module_UnixSystem_getUnixInfo"
                     : "Java_java_util_prefs_FileSystemPreferences_chmod");

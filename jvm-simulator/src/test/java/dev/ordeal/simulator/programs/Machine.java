@@ -33,11 +33,10 @@ public final class Machine {
   private static int comparisonsOfSkipList() {
     AtomicInteger count = new AtomicInteger();
     Set<Integer> set =
-        new ConcurrentSkipListSet<>(
-            (a, b) -> {
-              count.incrementAndGet();
-              return a.compareTo(b);
-            });
+        new ConcurrentSkipListSet<>((a, b) -> {
+          count.incrementAndGet();
+          return a.compareTo(b);
+        });
     IntStream.range(0, 1_000).forEach(set::add);
     return count.get();
   }

@@ -182,15 +182,14 @@ public final class Sockets {
     ServerSocket server = new ServerSocket(PORT);
     Socket client = new Socket("localhost", PORT);
     Thread reader =
-        new Thread(
-            () -> {
-              try {
-                int read = client.getInputStream().read();
-                System.out.println(read + " " + Thread.currentThread().isInterrupted());
-              } catch (IOException e) {
-                System.out.println(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            int read = client.getInputStream().read();
+            System.out.println(read + " " + Thread.currentThread().isInterrupted());
+          } catch (IOException e) {
+            System.out.println(e);
+          }
+        });
     reader.start();
     Thread.sleep(100);
     reader.interrupt();
@@ -205,14 +204,13 @@ public final class Sockets {
       server.bind(new InetSocketAddress(PORT));
       SocketChannel client = SocketChannel.open(new InetSocketAddress("localhost", PORT));
       Thread reader =
-          new Thread(
-              () -> {
-                try {
-                  System.out.println(client.read(ByteBuffer.allocate(1)));
-                } catch (IOException e) {
-                  System.out.println(e + ", open: " + client.isOpen());
-                }
-              });
+          new Thread(() -> {
+            try {
+              System.out.println(client.read(ByteBuffer.allocate(1)));
+            } catch (IOException e) {
+              System.out.println(e + ", open: " + client.isOpen());
+            }
+          });
       reader.start();
       Thread.sleep(100);
       if (interrupt) {

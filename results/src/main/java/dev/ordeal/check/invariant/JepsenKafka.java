@@ -64,10 +64,9 @@ final class JepsenKafka {
     return value instanceof List<?> steps
         && !steps.isEmpty()
         && steps.stream()
-            .allMatch(
-                each ->
-                    each instanceof List<?> step
-                        && (is(step, "poll") || (is(step, "send") && step.size() == 3)));
+            .allMatch(each ->
+                each instanceof List<?> step
+                    && (is(step, "poll") || (is(step, "send") && step.size() == 3)));
   }
 
   private static boolean is(List<?> step, String f) {
@@ -93,13 +92,12 @@ final class JepsenKafka {
     Map<Object, Long> next = positions.computeIfAbsent(call.process(), any -> new HashMap<>());
     Map<Object, Long> from = new HashMap<>();
     if (result instanceof Map<?, ?> logs) {
-      logs.forEach(
-          (log, messages) -> {
-            if (messages instanceof List<?> pairs && !pairs.isEmpty()) {
-              from.put(log, next.getOrDefault(log, offset(call, pairs.get(0))));
-              next.put(log, offset(call, pairs.get(pairs.size() - 1)) + 1);
-            }
-          });
+      logs.forEach((log, messages) -> {
+        if (messages instanceof List<?> pairs && !pairs.isEmpty()) {
+          from.put(log, next.getOrDefault(log, offset(call, pairs.get(0))));
+          next.put(log, offset(call, pairs.get(pairs.size() - 1)) + 1);
+        }
+      });
     }
     return Retold.as(call, new Operation("poll", call.operation().key(), from), result);
   }

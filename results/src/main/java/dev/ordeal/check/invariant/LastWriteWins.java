@@ -257,11 +257,10 @@ final class LastWriteWins implements Invariant<LastWriteWins.Key> {
   public Finding conclude(List<Key> keys) {
     List<Anomaly> wrong = new ArrayList<>();
     Set<String> nodes = new HashSet<>();
-    keys.forEach(
-        key -> {
-          wrong.addAll(key.wrong());
-          nodes.addAll(key.nodes());
-        });
+    keys.forEach(key -> {
+      wrong.addAll(key.wrong());
+      nodes.addAll(key.nodes());
+    });
     long reads = keys.stream().mapToLong(Key::reads).sum();
     if (!wrong.isEmpty()) {
       return Finding.invalid(

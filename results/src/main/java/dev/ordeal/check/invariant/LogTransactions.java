@@ -29,12 +29,11 @@ final class LogTransactions {
     }
     Stream<Call> sends =
         IntStream.range(0, messages.size())
-            .mapToObj(
-                i ->
-                    Retold.as(
-                        call,
-                        new Operation("send", call.operation().key(), messages.get(i)),
-                        each.get(i)))
+            .mapToObj(i ->
+                Retold.as(
+                    call,
+                    new Operation("send", call.operation().key(), messages.get(i)),
+                    each.get(i)))
             .map(send -> aborts && send.outcome() != Call.Outcome.OPEN ? aborted(send) : send);
     return Stream.concat(Stream.of(call), sends);
   }

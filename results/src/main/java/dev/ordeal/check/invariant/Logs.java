@@ -142,24 +142,23 @@ final class Logs implements Invariant<Logs.Found> {
     }
 
     private void addFailed(List<Anomaly> wrong) {
-      failed.forEach(
-          (message, send) -> {
-            Entry seen = byMessage.get(message);
-            if (seen != null && !maybeAppended.contains(message)) {
-              boolean isAborted = LogTransactions.ABORTED.equals(send.error());
-              wrong.add(
-                  anomaly(
-                      isAborted ? "aborted message polled" : "failed message polled",
-                      "%s returned message %s of log %s, but %s"
-                          .formatted(
-                              seen.who(),
-                              message,
-                              name,
-                              isAborted ? send.error() : "its send had failed"),
-                      send,
-                      seen.call));
-            }
-          });
+      failed.forEach((message, send) -> {
+        Entry seen = byMessage.get(message);
+        if (seen != null && !maybeAppended.contains(message)) {
+          boolean isAborted = LogTransactions.ABORTED.equals(send.error());
+          wrong.add(
+              anomaly(
+                  isAborted ? "aborted message polled" : "failed message polled",
+                  "%s returned message %s of log %s, but %s"
+                      .formatted(
+                          seen.who(),
+                          message,
+                          name,
+                          isAborted ? send.error() : "its send had failed"),
+                  send,
+                  seen.call));
+        }
+      });
     }
 
     private void addLost(List<Anomaly> wrong) {
@@ -168,24 +167,23 @@ final class Logs implements Invariant<Logs.Found> {
       }
       sends
           .headMap(polls.lastKey())
-          .forEach(
-              (offset, send) -> {
-                if (!polls.containsKey(offset)) {
-                  wrong.add(
-                      anomaly(
-                          "lost message",
-                          ("message %s of log %s was acknowledged at offset %s %s, but no"
-                                  + " poll returned it, although one returned offset %s")
-                              .formatted(
-                                  messageOf(send),
-                                  name,
-                                  offset,
-                                  Wording.atAndThrough(send),
-                                  polls.lastKey()),
-                          send,
-                          polls.lastEntry().getValue()));
-                }
-              });
+          .forEach((offset, send) -> {
+            if (!polls.containsKey(offset)) {
+              wrong.add(
+                  anomaly(
+                      "lost message",
+                      ("message %s of log %s was acknowledged at offset %s %s, but no"
+                              + " poll returned it, although one returned offset %s")
+                          .formatted(
+                              messageOf(send),
+                              name,
+                              offset,
+                              Wording.atAndThrough(send),
+                              polls.lastKey()),
+                      send,
+                      polls.lastEntry().getValue()));
+            }
+          });
     }
 
     private long unseen() {
@@ -243,16 +241,15 @@ final class Logs implements Invariant<Logs.Found> {
     if (!(call.result() instanceof Map<?, ?> result)) {
       throw Wording.wrong(call, "the messages of each log");
     }
-    result.forEach(
-        (name, messages) -> {
-          Log log = logs.computeIfAbsent((String) name, Log::new);
-          List<Entry> entries = entries(call, messages);
-          for (Entry entry : entries) {
-            log.add(entry, wrong);
-            log.polls.putIfAbsent(entry.offset, call);
-          }
-          polls.add(new Polled(call, log, entries));
-        });
+    result.forEach((name, messages) -> {
+      Log log = logs.computeIfAbsent((String) name, Log::new);
+      List<Entry> entries = entries(call, messages);
+      for (Entry entry : entries) {
+        log.add(entry, wrong);
+        log.polls.putIfAbsent(entry.offset, call);
+      }
+      polls.add(new Polled(call, log, entries));
+    });
   }
 
   private static List<Entry> entries(Call poll, Object messages) {

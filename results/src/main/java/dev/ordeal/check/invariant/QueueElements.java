@@ -43,15 +43,14 @@ final class QueueElements {
     calls.forEach(this::look);
     calls.forEach(this::count);
     hiding = hiding(calls);
-    elements.forEach(
-        (value, element) -> {
-          enqueued += element.enqueued;
-          if (element.dequeued > 0 && element.enqueued + element.perhaps == 0) {
-            unexpected.put(value, element.dequeuedBy);
-          }
-          int before = element.beforeEmpty.size();
-          missing.addAll(element.beforeEmpty.subList(Math.min(element.dequeued, before), before));
-        });
+    elements.forEach((value, element) -> {
+      enqueued += element.enqueued;
+      if (element.dequeued > 0 && element.enqueued + element.perhaps == 0) {
+        unexpected.put(value, element.dequeuedBy);
+      }
+      int before = element.beforeEmpty.size();
+      missing.addAll(element.beforeEmpty.subList(Math.min(element.dequeued, before), before));
+    });
   }
 
   private static boolean dequeues(Call call) {

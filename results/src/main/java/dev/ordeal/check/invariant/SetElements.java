@@ -146,16 +146,15 @@ final class SetElements {
     for (Call read : latestFirst) {
       Set<Object> there = new HashSet<>(returned(read));
       open.entrySet()
-          .removeIf(
-              entry -> {
-                boolean misses =
-                    !there.contains(entry.getKey())
-                        && entry.getValue().add.callIndex() < read.returnIndex();
-                if (misses) {
-                  entry.getValue().lastAbsent = read;
-                }
-                return misses;
-              });
+          .removeIf(entry -> {
+            boolean misses =
+                !there.contains(entry.getKey())
+                    && entry.getValue().add.callIndex() < read.returnIndex();
+            if (misses) {
+              entry.getValue().lastAbsent = read;
+            }
+            return misses;
+          });
     }
   }
 

@@ -53,12 +53,10 @@ final class Stats implements Invariant<Map<String, Map<Call.Outcome, Integer>>> 
     long without = 0;
     for (Map<String, Map<Call.Outcome, Integer>> counts : keys) {
       without += counts.values().stream().allMatch(of -> of.containsKey(Call.Outcome.OK)) ? 0 : 1;
-      counts.forEach(
-          (f, outcomes) ->
-              outcomes.forEach(
-                  (outcome, count) ->
-                      all.computeIfAbsent(f, same -> new EnumMap<>(Call.Outcome.class))
-                          .merge(outcome, count, Integer::sum)));
+      counts.forEach((f, outcomes) ->
+          outcomes.forEach((outcome, count) ->
+              all.computeIfAbsent(f, same -> new EnumMap<>(Call.Outcome.class))
+                  .merge(outcome, count, Integer::sum)));
     }
     if (all.isEmpty()) {
       return Finding.unknown("There are no operations.");

@@ -80,9 +80,8 @@ final class Watches implements Invariant<Watches.Found> {
   public Found count(List<Call> calls) {
     List<Call> tried =
         calls.stream()
-            .filter(
-                call ->
-                    call.operation().f().equals("change") && call.outcome() != Call.Outcome.FAIL)
+            .filter(call ->
+                call.operation().f().equals("change") && call.outcome() != Call.Outcome.FAIL)
             .toList();
     List<Watch> watches =
         calls.stream()
@@ -213,14 +212,13 @@ final class Watches implements Invariant<Watches.Found> {
     return known.subMap(watch.after, false, end, true).values().stream()
         .filter(change -> !got.contains(change.revision))
         .findFirst()
-        .map(
-            missed ->
-                anomaly(
-                    "missed change",
-                    "a watch of %s went from revision %s to %s without %s"
-                        .formatted(who(watch.call), watch.after, end, missed.words()),
-                    watch.call,
-                    missed.call));
+        .map(missed ->
+            anomaly(
+                "missed change",
+                "a watch of %s went from revision %s to %s without %s"
+                    .formatted(who(watch.call), watch.after, end, missed.words()),
+                watch.call,
+                missed.call));
   }
 
   private static String who(Call call) {

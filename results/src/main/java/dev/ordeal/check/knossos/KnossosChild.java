@@ -109,14 +109,13 @@ final class KnossosChild {
       Object asked = readEdn.invoke(question);
       String algorithm = (String) get(asked, "algorithm");
       // An exception in a thread of linear is lost, and the analysis never ends.
-      Thread.setDefaultUncaughtExceptionHandler(
-          (thread, thrown) -> {
-            if (algorithm.equals(KnossosAlgorithm.LINEAR.word())) {
-              answers.println(
-                  thrown instanceof StackOverflowError ? STACK_OVERFLOW + "}" : failed(thrown));
-              Runtime.getRuntime().halt(0);
-            }
-          });
+      Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
+        if (algorithm.equals(KnossosAlgorithm.LINEAR.word())) {
+          answers.println(
+              thrown instanceof StackOverflowError ? STACK_OVERFLOW + "}" : failed(thrown));
+          Runtime.getRuntime().halt(0);
+        }
+      });
       awaitThreads();
       IFn analysis = Clojure.var("knossos." + algorithm, "analysis");
       IFn hashMap = Clojure.var("clojure.core", "hash-map");

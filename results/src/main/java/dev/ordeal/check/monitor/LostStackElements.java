@@ -213,10 +213,9 @@ final class LostStackElements {
   void assign(ElementLifetimes assigned, int[] unknownPops, int[] deadlines, int[] preferred) {
     int[] urgent =
         IntStream.of(lost)
-            .filter(
-                element ->
-                    assigned.earliestDequeue[element]
-                        > Math.min(deadlines[element], preferred[element]))
+            .filter(element ->
+                assigned.earliestDequeue[element]
+                    > Math.min(deadlines[element], preferred[element]))
             .boxed()
             .sorted(
                 Comparator.comparingInt((Integer element) -> deadlines[element])

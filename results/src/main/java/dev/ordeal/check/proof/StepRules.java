@@ -49,10 +49,9 @@ final class StepRules {
           level.reads() >= LevelRules.COMMITTED
               && key != null
               && transactions.read(to, key).stream()
-                  .anyMatch(
-                      read ->
-                          showsAny(read, from, key)
-                              || versions.before(key, from, transactions.writerOf(key, read)));
+                  .anyMatch(read ->
+                      showsAny(read, from, key)
+                          || versions.before(key, from, transactions.writerOf(key, read)));
       case "rw" -> key != null && missed(step, from, to, key, cycle);
       case "ww" -> key != null && wroteBefore(step, from, to, key);
       default -> false;
@@ -108,9 +107,8 @@ final class StepRules {
       }
     }
     return transactions.operations(transaction).stream()
-        .anyMatch(
-            each ->
-                !reads(each) && seen.contains(List.of(key(each), PlainTransactions.value(each))));
+        .anyMatch(each ->
+            !reads(each) && seen.contains(List.of(key(each), PlainTransactions.value(each))));
   }
 
   /**
@@ -154,10 +152,9 @@ final class StepRules {
         transactions.lists()
             ? read.stream().anyMatch(value -> !list(value).containsAll(written))
             : read.stream()
-                .anyMatch(
-                    value ->
-                        value == null
-                            || versions.before(key, transactions.writerOf(key, value), writer));
+                .anyMatch(value ->
+                    value == null
+                        || versions.before(key, transactions.writerOf(key, value), writer));
     return missed
         && cycle.size() == 2
         && (readLastWrite(reader, writer) || transactions.precedes(writer, reader, level.timing()));

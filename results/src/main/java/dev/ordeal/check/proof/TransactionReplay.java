@@ -26,11 +26,10 @@ final class TransactionReplay implements Replay {
   private static boolean steps(Object value) {
     return value instanceof List<?> list
         && list.stream()
-            .allMatch(
-                step ->
-                    step instanceof List<?> parts
-                        && (parts.size() == 3 || parts.size() == 4)
-                        && (reads(step) || f(step).equals("w")));
+            .allMatch(step ->
+                step instanceof List<?> parts
+                    && (parts.size() == 3 || parts.size() == 4)
+                    && (reads(step) || f(step).equals("w")));
   }
 
   private static String f(Object step) {

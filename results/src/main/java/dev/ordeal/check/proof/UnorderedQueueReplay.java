@@ -76,10 +76,9 @@ final class UnorderedQueueReplay implements Replay {
   public boolean relevant(Call other, List<Call> known) {
     return PriorityQueueReplay.enqueues(other)
         ? known.stream()
-            .anyMatch(
-                call ->
-                    !PriorityQueueReplay.enqueues(call)
-                        && other.operation().value().equals(call.result()))
+            .anyMatch(call ->
+                !PriorityQueueReplay.enqueues(call)
+                    && other.operation().value().equals(call.result()))
         : known.stream()
             .anyMatch(call -> !PriorityQueueReplay.enqueues(call) && call.result() == null);
   }

@@ -162,11 +162,10 @@ final class WeakReads {
         last.put(key(operation), value(operation));
       }
     }
-    last.forEach(
-        (key, value) -> {
-          versions.get(key).places.put(value, place);
-          versions.get(key).writers.add(place);
-        });
+    last.forEach((key, value) -> {
+      versions.get(key).places.put(value, place);
+      versions.get(key).writers.add(place);
+    });
   }
 
   /** Checks at {@code read-uncommitted} that each read shows committed writes in this order. */

@@ -73,10 +73,9 @@ final class WrongRead {
           reached >= LevelRules.COMMITTED
               && transactions.lists()
               && reads.stream()
-                  .anyMatch(
-                      one ->
-                          transactions.read(other, key).stream()
-                              .anyMatch(two -> !agree(list(one), list(two))));
+                  .anyMatch(one ->
+                      transactions.read(other, key).stream()
+                          .anyMatch(two -> !agree(list(one), list(two))));
       case "future-read" -> reached >= LevelRules.COMMITTED && readsLaterWrite(reader, key, value);
       case "internal" -> reached >= LevelRules.ATOMIC && contradictsItself(reader, key);
       case "lost-update" ->

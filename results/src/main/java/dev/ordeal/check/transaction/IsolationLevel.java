@@ -90,14 +90,13 @@ public enum IsolationLevel {
     return Arrays.stream(values())
         .filter(level -> level.word.equals(ours))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown isolation level '"
-                        + word
-                        + "' (available: "
-                        + String.join(", ", words())
-                        + ")"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown isolation level '"
+                    + word
+                    + "' (available: "
+                    + String.join(", ", words())
+                    + ")"));
   }
 
   /** Returns all names, from the weakest level to the strongest. */

@@ -161,11 +161,10 @@ final class LevelCheck {
     choices.exclude(
         cycle.stream()
             .filter(Step::assumes)
-            .map(
-                step ->
-                    new Choice(
-                        order.chainOf(step.key(), step.first()),
-                        order.chainOf(step.key(), step.second())))
+            .map(step ->
+                new Choice(
+                    order.chainOf(step.key(), step.first()),
+                    order.chainOf(step.key(), step.second())))
             .toList());
   }
 

@@ -47,13 +47,12 @@ record TransactionProof(
     json.put("verdict", valid() ? "valid" : "invalid");
     json.put("level", asked.word());
     List<Object> orders = new ArrayList<>();
-    holds.forEach(
-        (level, order) -> {
-          Map<String, Object> proof = new LinkedHashMap<>();
-          proof.put("level", level.word());
-          proof.put("order", Arrays.stream(order).map(transactions::index).toArray());
-          orders.add(proof);
-        });
+    holds.forEach((level, order) -> {
+      Map<String, Object> proof = new LinkedHashMap<>();
+      proof.put("level", level.word());
+      proof.put("order", Arrays.stream(order).map(transactions::index).toArray());
+      orders.add(proof);
+    });
     json.put("holds", orders);
     if (contradiction != null) {
       json.put("refuted", contradictionJson());

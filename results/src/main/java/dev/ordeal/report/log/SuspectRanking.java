@@ -112,12 +112,11 @@ public final class SuspectRanking {
 
   private void count(List<LogLine> log, Map<String, Integer> runs) {
     times(log)
-        .forEach(
-            (key, count) -> {
-              if (count * RARER > times.getOrDefault(key, 0)) {
-                runs.merge(key, 1, Integer::sum);
-              }
-            });
+        .forEach((key, count) -> {
+          if (count * RARER > times.getOrDefault(key, 0)) {
+            runs.merge(key, 1, Integer::sum);
+          }
+        });
   }
 
   private static Map<String, Integer> times(List<LogLine> log) {

@@ -21,17 +21,16 @@ record ClientOperation(Event call, Optional<Event> completion) {
   static void each(ReportData report, Consumer<ClientOperation> reader) {
     Map<Integer, Event> open = new HashMap<>();
     RunWording wording = RunWording.of(report.trial());
-    report.eachEvent(
-        event -> {
-          if (event.isNemesis() || report.isTest() || wording.isSummary(event)) {
-            return;
-          }
-          if (event.type() == EventType.INVOKE) {
-            open.put(event.process(), event);
-          } else if (open.containsKey(event.process())) {
-            reader.accept(new ClientOperation(open.remove(event.process()), Optional.of(event)));
-          }
-        });
+    report.eachEvent(event -> {
+      if (event.isNemesis() || report.isTest() || wording.isSummary(event)) {
+        return;
+      }
+      if (event.type() == EventType.INVOKE) {
+        open.put(event.process(), event);
+      } else if (open.containsKey(event.process())) {
+        reader.accept(new ClientOperation(open.remove(event.process()), Optional.of(event)));
+      }
+    });
     open.values().forEach(call -> reader.accept(new ClientOperation(call, Optional.empty())));
   }
 
@@ -47,11 +46,10 @@ record ClientOperation(Event call, Optional<Event> completion) {
   String label() {
     ObjectNode json = JSON.createObjectNode().put("f", call.operation().f());
     json.set("value", JSON.valueToTree(call.operation().value()));
-    completion.ifPresent(
-        event -> {
-          json.put("type", event.type().name().toLowerCase(Locale.ROOT));
-          json.set("result", JSON.valueToTree(event.operation().value()));
-        });
+    completion.ifPresent(event -> {
+      json.put("type", event.type().name().toLowerCase(Locale.ROOT));
+      json.set("result", JSON.valueToTree(event.operation().value()));
+    });
     Object key = call.operation().key();
     return ReportedOperation.of(json).label() + (key == null ? "" : ", key " + key);
   }

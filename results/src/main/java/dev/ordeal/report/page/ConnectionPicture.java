@@ -36,12 +36,10 @@ final class ConnectionPicture {
       String next =
           Collections.min(
               rest,
-              Comparator.comparingLong(
-                  service ->
-                      into(service).stream()
-                          .filter(
-                              each -> !each.from().equals(service) && rest.contains(each.from()))
-                          .count()));
+              Comparator.comparingLong(service ->
+                  into(service).stream()
+                      .filter(each -> !each.from().equals(service) && rest.contains(each.from()))
+                      .count()));
       boxes.add(new Box(next, ports(into(next)), services.size() * ROW));
       services.add(next);
       rest.remove(next);

@@ -171,12 +171,8 @@ final class DiagramLayout {
   private String transition(ReportedOperation operation) {
     return points.stream()
         .filter(point -> point.operation().equals(operation))
-        .map(
-            point ->
-                "\nLinearization point: "
-                    + Quantities.time(point.nanos())
-                    + ", "
-                    + point.transition())
+        .map(point ->
+            "\nLinearization point: " + Quantities.time(point.nanos()) + ", " + point.transition())
         .findFirst()
         .orElse("");
   }

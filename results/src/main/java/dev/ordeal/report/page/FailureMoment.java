@@ -37,9 +37,8 @@ record FailureMoment(
       return report
           .events()
           .broken()
-          .map(
-              each ->
-                  new FailureMoment(each.nanos(), lastSuccess(report, each.nanos()), wrong, roles))
+          .map(each ->
+              new FailureMoment(each.nanos(), lastSuccess(report, each.nanos()), wrong, roles))
           .orElseGet(() -> new FailureMoment(end(report), 0, wrong, roles));
     }
     long lastGood =

@@ -79,11 +79,10 @@ record FaultRow(FaultWindow window) {
   private static void add(List<Observation> all, String side, String done, FaultEvidence evidence) {
     evidence
         .nodes()
-        .forEach(
-            (node, seen) -> {
-              String status = seen.status().equals("installed") ? done : seen.status();
-              all.add(new Observation(side + node, status, seen.words()));
-            });
+        .forEach((node, seen) -> {
+          String status = seen.status().equals("installed") ? done : seen.status();
+          all.add(new Observation(side + node, status, seen.words()));
+        });
   }
 
   /**

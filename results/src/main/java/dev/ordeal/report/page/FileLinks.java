@@ -71,19 +71,15 @@ record FileLinks(List<Link> own, List<Link> ofNodes, int leftOut) {
 
   private static List<Link> links(RunDirectory run, NodeNames names, List<Path> files) {
     return files.stream()
-        .map(
-            file ->
-                link(
-                    run,
-                    file,
-                    NODE_FOLDER
-                        .matcher(run.pathTo(file))
-                        .replaceFirst(
-                            node ->
-                                Matcher.quoteReplacement(
-                                    names.isEmpty()
-                                        ? node.group()
-                                        : names.of(node.group(1)) + ": "))))
+        .map(file ->
+            link(
+                run,
+                file,
+                NODE_FOLDER
+                    .matcher(run.pathTo(file))
+                    .replaceFirst(node ->
+                        Matcher.quoteReplacement(
+                            names.isEmpty() ? node.group() : names.of(node.group(1)) + ": "))))
         .toList();
   }
 

@@ -192,9 +192,8 @@ public final class HtmlReport {
             .collect(Collectors.joining(" · "));
     return PageLayout.of(title, "Times are seconds since the trial began.")
         .reporting()
-        .render(
-            output ->
-                JtereportGenerated.render(
-                    (HtmlTemplateOutput) output, null, account, verdict, sections));
+        .render(output ->
+            JtereportGenerated.render(
+                (HtmlTemplateOutput) output, null, account, verdict, sections));
   }
 }

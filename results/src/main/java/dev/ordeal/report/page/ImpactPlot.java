@@ -40,12 +40,11 @@ record ImpactPlot(UserImpact impact) {
   /** Each bar has the full height, since the rate of the requests changes around a fault. */
   List<Bar> bars() {
     return impact.slices().stream()
-        .flatMap(
-            slice ->
-                Stream.of(
-                    bar("answered", slice, 0, slice.answered()),
-                    bar("hung", slice, slice.answered(), slice.hung()),
-                    bar("failed", slice, slice.answered() + slice.hung(), slice.failed())))
+        .flatMap(slice ->
+            Stream.of(
+                bar("answered", slice, 0, slice.answered()),
+                bar("hung", slice, slice.answered(), slice.hung()),
+                bar("failed", slice, slice.answered() + slice.hung(), slice.failed())))
         .flatMap(List::stream)
         .toList();
   }

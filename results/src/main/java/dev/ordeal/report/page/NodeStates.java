@@ -111,11 +111,10 @@ final class NodeStates {
 
   private static List<String> reached(FaultWindow fault, FaultEvidence evidence) {
     return fault.nodes().stream()
-        .filter(
-            node ->
-                evidence.nodes().containsKey(node)
-                    ? !evidence.nodes().get(node).status().equals("refused")
-                    : !evidence.refused())
+        .filter(node ->
+            evidence.nodes().containsKey(node)
+                ? !evidence.nodes().get(node).status().equals("refused")
+                : !evidence.refused())
         .toList();
   }
 

@@ -68,17 +68,15 @@ public record SearchPage(SearchRecord search, RunDirectory directory) {
     double width = millis() / 100.0;
     double height = Math.max(1, most()) / 100.0;
     return search.tried().curves().stream()
-        .map(
-            curve ->
-                curve.stream()
-                    .map(
-                        point ->
-                            String.format(
-                                Locale.ROOT,
-                                "H%.2fV%.2f",
-                                point.millis() / width,
-                                100 - point.behaviours() / height))
-                    .collect(Collectors.joining("", "M0 100", "")))
+        .map(curve ->
+            curve.stream()
+                .map(point ->
+                    String.format(
+                        Locale.ROOT,
+                        "H%.2fV%.2f",
+                        point.millis() / width,
+                        100 - point.behaviours() / height))
+                .collect(Collectors.joining("", "M0 100", "")))
         .toList();
   }
 

@@ -157,16 +157,15 @@ final class StoryWriter {
   private void faults() {
     Map<Long, Event> begins = new HashMap<>();
     Map<Long, Event> ends = new HashMap<>();
-    report.eachEvent(
-        event -> {
-          if (event.isNemesis()
-              && event.type() == EventType.INVOKE
-              && event.operation().value() instanceof Map<?, ?> value
-              && (value.containsKey("strike") || value.containsKey("lost"))) {
-            long number = value.get("strike") instanceof Number strike ? strike.longValue() : 0;
-            (event.operation().f().startsWith("stop-") ? ends : begins).put(number, event);
-          }
-        });
+    report.eachEvent(event -> {
+      if (event.isNemesis()
+          && event.type() == EventType.INVOKE
+          && event.operation().value() instanceof Map<?, ?> value
+          && (value.containsKey("strike") || value.containsKey("lost"))) {
+        long number = value.get("strike") instanceof Number strike ? strike.longValue() : 0;
+        (event.operation().f().startsWith("stop-") ? ends : begins).put(number, event);
+      }
+    });
     List<FaultWindow> faults = report.history().faults();
     Map<Long, List<FaultWindow>> byBegin =
         faults.stream().collect(Collectors.groupingBy(FaultWindow::beginNanos));

@@ -166,13 +166,12 @@ record TimelineData(
     return new Lines(
         visible(nodes),
         rows.stream()
-            .map(
-                row ->
-                    new Line(
-                        seconds(row.operation().callNanos()),
-                        nodes.indexOf(row.operation().node()),
-                        true,
-                        PageOutput.visible(row.role() + ": " + row.operation().label())))
+            .map(row ->
+                new Line(
+                    seconds(row.operation().callNanos()),
+                    nodes.indexOf(row.operation().node()),
+                    true,
+                    PageOutput.visible(row.role() + ": " + row.operation().label())))
             .toList());
   }
 

@@ -37,10 +37,8 @@ public record RecoveryTable(List<RecoveryCell> cells) {
    */
   public List<String> services(List<String> faults) {
     return services().stream()
-        .filter(
-            service ->
-                faults.isEmpty()
-                    || faults.stream().anyMatch(fault -> cell(service, fault).isPresent()))
+        .filter(service ->
+            faults.isEmpty() || faults.stream().anyMatch(fault -> cell(service, fault).isPresent()))
         .toList();
   }
 
@@ -49,11 +47,9 @@ public record RecoveryTable(List<RecoveryCell> cells) {
     return cells.stream()
         .map(RecoveryCell::fault)
         .distinct()
-        .filter(
-            fault ->
-                cells.stream()
-                    .anyMatch(
-                        each -> each.fault().equals(fault) && each.state() != State.NOT_TRIED))
+        .filter(fault ->
+            cells.stream()
+                .anyMatch(each -> each.fault().equals(fault) && each.state() != State.NOT_TRIED))
         .toList();
   }
 
@@ -139,10 +135,9 @@ public record RecoveryTable(List<RecoveryCell> cells) {
   boolean isDoubtful() {
     return missing() > 0
         || needed().stream()
-            .anyMatch(
-                each ->
-                    each.state() == State.NO_VERDICT
-                        || (each.state() == State.NO_EFFECT && MAIN_FAULTS.contains(each.fault())))
+            .anyMatch(each ->
+                each.state() == State.NO_VERDICT
+                    || (each.state() == State.NO_EFFECT && MAIN_FAULTS.contains(each.fault())))
         || count(State.UNCLEAR) + count(State.SUSPECTED) + count(State.COMMAND_IN_VAIN) > 0
         || (count(State.UNTESTED) > 0 && count(State.UNTESTED) == servers());
   }
@@ -157,13 +152,12 @@ public record RecoveryTable(List<RecoveryCell> cells) {
           "Each time is how long requests or the tests failed or hung, from the beginning of the fault. An outage or pause lasts 60 s plus one test run.");
     }
     cells.stream()
-        .filter(
-            each ->
-                each.diagnoses().isEmpty()
-                    && each.state() != State.INVALID
-                    && (!each.detail().isEmpty()
-                        || !List.of(State.RECOVERED, State.VALID, State.NO_EFFECT, State.NOT_TRIED)
-                            .contains(each.state())))
+        .filter(each ->
+            each.diagnoses().isEmpty()
+                && each.state() != State.INVALID
+                && (!each.detail().isEmpty()
+                    || !List.of(State.RECOVERED, State.VALID, State.NO_EFFECT, State.NOT_TRIED)
+                        .contains(each.state())))
         .sorted(Comparator.comparing(RecoveryCell::state).reversed())
         .collect(
             Collectors.groupingBy(

@@ -226,12 +226,10 @@ public record SearchRecord(
   public SearchRecord seenFrom(String path) {
     List<FailureEntry> moved =
         failures.stream()
-            .map(
-                each ->
-                    each.run().isEmpty()
-                        ? each
-                        : each.with(
-                            each.trials(), Path.of(path, each.run()).normalize().toString()))
+            .map(each ->
+                each.run().isEmpty()
+                    ? each
+                    : each.with(each.trials(), Path.of(path, each.run()).normalize().toString()))
             .toList();
     return new SearchRecord(
         name,
@@ -295,10 +293,9 @@ public record SearchRecord(
         Tried.both(
             warnings,
             other.warnings.stream()
-                .filter(
-                    each ->
-                        warnings.stream()
-                            .noneMatch(own -> own.expectation().equals(each.expectation())))
+                .filter(each ->
+                    warnings.stream()
+                        .noneMatch(own -> own.expectation().equals(each.expectation())))
                 .toList()),
         whyNoCalls.isEmpty() ? other.whyNoCalls : whyNoCalls,
         OverlapTable.merged(overlaps, other.overlaps));

@@ -39,12 +39,11 @@ public final class SecretFiles {
   public static String maskedScenario(String text) {
     return WITHOUT_OPERATIONS
         .matcher(text)
-        .replaceAll(
-            line ->
-                Matcher.quoteReplacement(
-                    line.group(1).equals("#")
-                        ? Secrets.masked(line.group())
-                        : SETTING.matcher(line.group()).replaceAll(SecretFiles::setting)));
+        .replaceAll(line ->
+            Matcher.quoteReplacement(
+                line.group(1).equals("#")
+                    ? Secrets.masked(line.group())
+                    : SETTING.matcher(line.group()).replaceAll(SecretFiles::setting)));
   }
 
   private static String setting(MatchResult setting) {

@@ -136,12 +136,10 @@ final class SecretSyntax {
       boolean sure = SURE_NAME.matcher(name.group()).find();
       if (sure || LIKELY_NAME.matcher(name.group()).find()) {
         valueAfter(name, text)
-            .filter(
-                value ->
-                    sure
-                        || !isProse(
-                            text.substring(name.end(), value.start("secret")),
-                            value.group("secret")))
+            .filter(value ->
+                sure
+                    || !isProse(
+                        text.substring(name.end(), value.start("secret")), value.group("secret")))
             .filter(value -> !isWorkingDirectory(name, value.group("secret"), text))
             .ifPresent(value -> mark(value, found));
       }

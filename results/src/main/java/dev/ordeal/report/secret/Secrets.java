@@ -86,13 +86,12 @@ public final class Secrets {
         .filter(line -> line.length() <= LONGEST)
         .map(line -> SCHEME.matcher(line.strip()).replaceFirst(""))
         .filter(Secrets::isDistinct)
-        .flatMap(
-            line ->
-                Stream.of(
-                    line,
-                    decoded(line),
-                    URLEncoder.encode(line, UTF_8),
-                    new String(JsonStringEncoder.getInstance().quoteAsString(line))))
+        .flatMap(line ->
+            Stream.of(
+                line,
+                decoded(line),
+                URLEncoder.encode(line, UTF_8),
+                new String(JsonStringEncoder.getInstance().quoteAsString(line))))
         .forEach(Secrets::add);
   }
 
@@ -182,11 +181,10 @@ public final class Secrets {
   public static Map<String, Object> masked(Map<String, Object> settings) {
     learn(settings);
     Map<String, Object> masked = new LinkedHashMap<>(settings);
-    masked.replaceAll(
-        (name, value) -> {
-          String shown = masked(name, String.valueOf(value));
-          return shown.equals(String.valueOf(value)) ? value : shown;
-        });
+    masked.replaceAll((name, value) -> {
+      String shown = masked(name, String.valueOf(value));
+      return shown.equals(String.valueOf(value)) ? value : shown;
+    });
     return masked;
   }
 }

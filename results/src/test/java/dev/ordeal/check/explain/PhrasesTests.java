@@ -24,24 +24,22 @@ class PhrasesTests {
   void groups_the_digits_of_a_number() {
     numbers()
         .flatMap(number -> LongStream.of(number, -number))
-        .forEach(
-            number ->
-                assertThat(Phrases.number(number))
-                    .isEqualTo(String.format(Locale.ROOT, "%,d", number)));
+        .forEach(number ->
+            assertThat(Phrases.number(number))
+                .isEqualTo(String.format(Locale.ROOT, "%,d", number)));
   }
 
   @Test
   void writes_times_in_milliseconds_and_long_durations_in_hundredths() {
     numbers()
         .map(number -> number % 100_000_000_000_000L)
-        .forEach(
-            nanos -> {
-              assertThat(Phrases.seconds(nanos))
-                  .isEqualTo(String.format(Locale.ROOT, "%.3f s", nanos / 1e9));
-              if (nanos >= 1_000_000_000) {
-                assertThat(Phrases.duration(nanos))
-                    .isEqualTo(String.format(Locale.ROOT, "%.2f s", nanos / 1e9));
-              }
-            });
+        .forEach(nanos -> {
+          assertThat(Phrases.seconds(nanos))
+              .isEqualTo(String.format(Locale.ROOT, "%.3f s", nanos / 1e9));
+          if (nanos >= 1_000_000_000) {
+            assertThat(Phrases.duration(nanos))
+                .isEqualTo(String.format(Locale.ROOT, "%.2f s", nanos / 1e9));
+          }
+        });
   }
 }

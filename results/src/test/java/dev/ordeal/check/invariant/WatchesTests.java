@@ -48,11 +48,10 @@ class WatchesTests {
         }
         default -> {
           told.invoke(process, "change", value);
-          due.add(
-              () -> {
-                Long at = apply(value);
-                due.add(() -> told.end(process, EventType.OK, at));
-              });
+          due.add(() -> {
+            Long at = apply(value);
+            due.add(() -> told.end(process, EventType.OK, at));
+          });
         }
       }
     }

@@ -208,11 +208,10 @@ class KnossosProcessTests {
       Verdict[] verdict = new Verdict[1];
       boolean[] stillInterrupted = new boolean[1];
       Thread judge =
-          new Thread(
-              () -> {
-                verdict[0] = judge(process, BUDGET, "a", "b");
-                stillInterrupted[0] = Thread.currentThread().isInterrupted();
-              });
+          new Thread(() -> {
+            verdict[0] = judge(process, BUDGET, "a", "b");
+            stillInterrupted[0] = Thread.currentThread().isInterrupted();
+          });
       judge.start();
       while (!childrenLeft()) {
         Thread.onSpinWait();

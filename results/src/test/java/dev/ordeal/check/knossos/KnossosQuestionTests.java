@@ -76,7 +76,8 @@ class KnossosQuestionTests {
             {:index 8, :process 0, :type :ok, :f :cas, :value [1 2]}
             {:index 9, :process 0, :type :invoke, :f :write, :value 0}
             {:index 12, :process 1, :type :invoke, :f :read, :value nil}
-            {:index 13, :process 1, :type :ok, :f :read, :value 2}]"""
+            {:index 13, :process 1, :type :ok, :f :read, :value 2}]\
+            """
                 .replace("[\n{", "[{"));
   }
 
@@ -96,7 +97,8 @@ class KnossosQuestionTests {
             [:multi-register {1 0, 2 0}], :history [
             {:index 0, :process 0, :type :invoke, :f :txn, :value [[:write 1 1] [:read 2 nil]]}
             {:index 1, :process 1, :type :invoke, :f :txn, :value [[:read 1 nil] [:write 2 1]]}
-            {:index 3, :process 0, :type :ok, :f :txn, :value [[:write 1 1] [:read 2 0]]}]"""
+            {:index 3, :process 0, :type :ok, :f :txn, :value [[:write 1 1] [:read 2 0]]}]\
+            """
                 .replace("[\n{", "[{"));
   }
 
@@ -110,14 +112,16 @@ class KnossosQuestionTests {
             [:set], :history [
             {:index 0, :process 0, :type :invoke, :f :add, :value 1}
             {:index 1, :process 1, :type :invoke, :f :read, :value nil}
-            {:index 2, :process 1, :type :ok, :f :read, :value #{1 2}}]"""
+            {:index 2, :process 1, :type :ok, :f :read, :value #{1 2}}]\
+            """
                 .replace("[\n{", "[{"));
     assertThat(question("mutex", "4 invoke acquire null", "4 ok acquire null"))
         .isEqualTo(
             """
             [:mutex], :history [
             {:index 0, :process 0, :type :invoke, :f :acquire, :value nil}
-            {:index 1, :process 0, :type :ok, :f :acquire, :value nil}]"""
+            {:index 1, :process 0, :type :ok, :f :acquire, :value nil}]\
+            """
                 .replace("[\n{", "[{"));
   }
 
@@ -136,7 +140,8 @@ class KnossosQuestionTests {
             [:unordered-queue], :history [
             {:index 2, :process 0, :type :invoke, :f :enqueue, :value 1}
             {:index 3, :process 1, :type :invoke, :f :dequeue, :value nil}
-            {:index 4, :process 1, :type :ok, :f :dequeue, :value 1}]"""
+            {:index 4, :process 1, :type :ok, :f :dequeue, :value 1}]\
+            """
                 .replace("[\n{", "[{"));
   }
 

@@ -71,17 +71,16 @@ class OrderVerifierTests {
       }
     }
     List<Proof.KeyOrder> keys = new ArrayList<>();
-    onKeys.forEach(
-        (key, calls) -> {
-          List<Call> order = new ArrayList<>();
-          assertThat(orderFrom(null, calls, order, places.observe())).isTrue();
-          int[] indexes = order.stream().mapToInt(call -> (int) call.callIndex()).toArray();
-          int[] points = indexes.clone();
-          for (int i = 1; i < points.length; i++) {
-            points[i] = Math.max(points[i - 1], points[i]);
-          }
-          keys.add(new Proof.KeyOrder(key, indexes, points));
-        });
+    onKeys.forEach((key, calls) -> {
+      List<Call> order = new ArrayList<>();
+      assertThat(orderFrom(null, calls, order, places.observe())).isTrue();
+      int[] indexes = order.stream().mapToInt(call -> (int) call.callIndex()).toArray();
+      int[] points = indexes.clone();
+      for (int i = 1; i < points.length; i++) {
+        points[i] = Math.max(points[i - 1], points[i]);
+      }
+      keys.add(new Proof.KeyOrder(key, indexes, points));
+    });
     return keys;
   }
 

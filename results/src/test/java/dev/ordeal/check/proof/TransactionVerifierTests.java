@@ -48,10 +48,8 @@ class TransactionVerifierTests {
   @Test
   @Tag("checkers")
   void every_proof_about_registers_with_versions_is_accepted() {
-    verifyAll(
-        seed ->
-            VersionedHistories.of(
-                RandomTransactions.history(seed, false, 3 + (int) (seed % 4)), seed));
+    verifyAll(seed ->
+        VersionedHistories.of(RandomTransactions.history(seed, false, 3 + (int) (seed % 4)), seed));
   }
 
   private static void verifyAll(LongFunction<History> histories) {

@@ -32,10 +32,8 @@ class JudgementTests {
 
   @Test
   void registers_with_versions_are_judged_as_by_trying_every_order() {
-    compare(
-        seed ->
-            VersionedHistories.of(
-                RandomTransactions.history(seed, false, 3 + (int) (seed % 2)), seed));
+    compare(seed ->
+        VersionedHistories.of(RandomTransactions.history(seed, false, 3 + (int) (seed % 2)), seed));
   }
 
   private static void compare(LongFunction<History> histories) {
@@ -46,11 +44,10 @@ class JudgementTests {
       for (IsolationLevel level : STRONGEST_FIRST) {
         boolean holds =
             STRONGEST_FIRST.stream()
-                    .anyMatch(
-                        other ->
-                            other != level
-                                && other.implies(level)
-                                && judgement.of(other).order() != null)
+                    .anyMatch(other ->
+                        other != level
+                            && other.implies(level)
+                            && judgement.of(other).order() != null)
                 || IsolationOracle.holds(level, history);
         Decision decision = judgement.of(level);
         assertThat(decision.open()).as("seed %d, %s", seed, level.word()).isNull();

@@ -72,15 +72,14 @@ class TransactionFixtureTests {
     List<String> holds = List.of(columns[1].split(",", -1));
     History history = Histories.read(file(columns[0]), ReadOptions.DETECT);
     Judgement judgement = new Judgement(history.calls(), () -> false);
-    LEVELS.forEach(
-        (name, level) -> {
-          // The index says nothing of the weakest levels.
-          if (level.implies(IsolationLevel.SNAPSHOT_ISOLATION)) {
-            assertThat(judgement.of(level).order() != null)
-                .as("%s of %s", name, columns[0])
-                .isEqualTo(holds.contains(name));
-          }
-        });
+    LEVELS.forEach((name, level) -> {
+      // The index says nothing of the weakest levels.
+      if (level.implies(IsolationLevel.SNAPSHOT_ISOLATION)) {
+        assertThat(judgement.of(level).order() != null)
+            .as("%s of %s", name, columns[0])
+            .isEqualTo(holds.contains(name));
+      }
+    });
   }
 
   /**
@@ -172,11 +171,10 @@ class TransactionFixtureTests {
       Judgement judgement = new Judgement(history(json.path("events")).calls(), () -> false);
       json.path("holds")
           .properties()
-          .forEach(
-              expected ->
-                  assertThat(judgement.of(IsolationLevel.named(expected.getKey())).order() != null)
-                      .as("%s of %s", expected.getKey(), json.path("id"))
-                      .isEqualTo(expected.getValue().asBoolean()));
+          .forEach(expected ->
+              assertThat(judgement.of(IsolationLevel.named(expected.getKey())).order() != null)
+                  .as("%s of %s", expected.getKey(), json.path("id"))
+                  .isEqualTo(expected.getValue().asBoolean()));
     }
   }
 

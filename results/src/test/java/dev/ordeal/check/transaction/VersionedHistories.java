@@ -115,10 +115,9 @@ public final class VersionedHistories {
 
   private static boolean wrote(Call call, Object key, Object value) {
     return steps(call.operation().value()).stream()
-        .anyMatch(
-            step ->
-                !step.get(0).equals("r")
-                    && step.get(1).equals(key)
-                    && (value == null || step.get(2).equals(value)));
+        .anyMatch(step ->
+            !step.get(0).equals("r")
+                && step.get(1).equals(key)
+                && (value == null || step.get(2).equals(value)));
   }
 }

@@ -84,16 +84,15 @@ final class Baseline {
     List<String> lines = new ArrayList<>(flags("ordeal", ordeal.getCommandSpec(), parses));
     ordeal
         .getSubcommands()
-        .forEach(
-            (name, command) -> {
-              List<String> calls =
-                  Stream.of("", " x", " x x", " x x x")
-                      .map(files -> "ordeal " + name + files)
-                      .filter(parses)
-                      .toList();
-              lines.addAll(calls);
-              lines.addAll(flags(calls.get(0), command.getCommandSpec(), parses));
-            });
+        .forEach((name, command) -> {
+          List<String> calls =
+              Stream.of("", " x", " x x", " x x x")
+                  .map(files -> "ordeal " + name + files)
+                  .filter(parses)
+                  .toList();
+          lines.addAll(calls);
+          lines.addAll(flags(calls.get(0), command.getCommandSpec(), parses));
+        });
     return lines;
   }
 

@@ -69,9 +69,8 @@ public final class HeadlessBrowser implements AutoCloseable {
 
   private static Path find() {
     return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-        .flatMap(
-            folder ->
-                List.of("chromium", "chromium-browser").stream().map(Path.of(folder)::resolve))
+        .flatMap(folder ->
+            List.of("chromium", "chromium-browser").stream().map(Path.of(folder)::resolve))
         .filter(Files::isExecutable)
         .findFirst()
         .orElseThrow(

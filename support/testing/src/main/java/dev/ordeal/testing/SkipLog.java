@@ -43,9 +43,8 @@ public final class SkipLog implements TestExecutionListener {
       byReason.computeIfAbsent(parts[1], reason -> new TreeSet<>()).add(parts[0]);
     }
     List<String> lines = new ArrayList<>();
-    byReason.forEach(
-        (reason, tests) ->
-            lines.add("skipped (%s): %s".formatted(reason, String.join(", ", tests))));
+    byReason.forEach((reason, tests) ->
+        lines.add("skipped (%s): %s".formatted(reason, String.join(", ", tests))));
     return lines;
   }
 

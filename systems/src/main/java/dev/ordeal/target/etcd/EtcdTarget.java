@@ -237,13 +237,12 @@ public record EtcdTarget(Settings settings)
     boolean skipsRepair =
         step.to().startsWith("3.6.") && new VersionStep(step.from(), "3.5.26").isForward();
     return step.refusal("etcd", 1)
-        .or(
-            () ->
-                skipsRepair
-                    ? Optional.of(
-                        "etcd has no rolling upgrade from %s to %s: upgrade to 3.5.26 or a later 3.5 first"
-                            .formatted(step.from(), step.to()))
-                    : Optional.empty());
+        .or(() ->
+            skipsRepair
+                ? Optional.of(
+                    "etcd has no rolling upgrade from %s to %s: upgrade to 3.5.26 or a later 3.5 first"
+                        .formatted(step.from(), step.to()))
+                : Optional.empty());
   }
 
   @Override
@@ -255,9 +254,8 @@ public record EtcdTarget(Settings settings)
     String present =
         settings.get(FOLDER).equals(FOLDER.standard()) ? "etcd" : settings.get(FOLDER) + "/etcd";
     return upgradeTo()
-        .map(
-            next ->
-                new VersionStep(InstalledVersion.of(present), InstalledVersion.of(next + "/etcd")));
+        .map(next ->
+            new VersionStep(InstalledVersion.of(present), InstalledVersion.of(next + "/etcd")));
   }
 
   @Override
@@ -326,11 +324,8 @@ public record EtcdTarget(Settings settings)
 
   @Override
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return Probe.ask(
-        () ->
-            new EtcdMembers(view.address(CLIENT)).isLeader()
-                ? Map.of(GROUP, view.node())
-                : Map.of());
+    return Probe.ask(() ->
+        new EtcdMembers(view.address(CLIENT)).isLeader() ? Map.of(GROUP, view.node()) : Map.of());
   }
 
   @Override
@@ -342,22 +337,20 @@ public record EtcdTarget(Settings settings)
   @Override
   public CompletionStage<Boolean> changeMembers(
       ClientView view, long number, List<String> members) {
-    return Probe.ask(
-        () -> {
-          try (JsonHttp node = new JsonHttp(view.address(CLIENT))) {
-            new EtcdMembers(node).change(members.stream().map(EtcdTarget::peerUrl).toList());
-          }
-          return true;
-        });
+    return Probe.ask(() -> {
+      try (JsonHttp node = new JsonHttp(view.address(CLIENT))) {
+        new EtcdMembers(node).change(members.stream().map(EtcdTarget::peerUrl).toList());
+      }
+      return true;
+    });
   }
 
   @Override
   public CompletionStage<Map<String, Set<String>>> members(ClientView view) {
-    return Probe.ask(
-        () -> {
-          EtcdMembers members = new EtcdMembers(view.address(CLIENT));
-          return Map.of(GROUP, members.isLeader() ? members.names() : Set.of());
-        });
+    return Probe.ask(() -> {
+      EtcdMembers members = new EtcdMembers(view.address(CLIENT));
+      return Map.of(GROUP, members.isLeader() ? members.names() : Set.of());
+    });
   }
 
   /** A node that joins must be told all members, so only one can be missing. */

@@ -77,9 +77,8 @@ final class TransactionClient extends BlockingClient<JsonHttp> {
     }
     if (!written.isEmpty()) {
       long revision = write(etcd, operation.key(), conditions, written);
-      results.replaceAll(
-          step ->
-              step.get(0).equals("w") ? List.of("w", step.get(1), step.get(2), revision) : step);
+      results.replaceAll(step ->
+          step.get(0).equals("w") ? List.of("w", step.get(1), step.get(2), revision) : step);
     }
     return results;
   }

@@ -28,16 +28,15 @@ final class JoinedGalera extends JoinedTarget implements PreparingTarget {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try {
-            return node(view, false).isReady();
-          } catch (SQLException e) {
-            throw REFUSALS.contains(e.getErrorCode())
-                ? new SQLException(RefusedLogin.error(e.getMessage() + "; check MYSQL_PWD"), e)
-                : e;
-          }
-        });
+    return Probe.ask(() -> {
+      try {
+        return node(view, false).isReady();
+      } catch (SQLException e) {
+        throw REFUSALS.contains(e.getErrorCode())
+            ? new SQLException(RefusedLogin.error(e.getMessage() + "; check MYSQL_PWD"), e)
+            : e;
+      }
+    });
   }
 
   @Override

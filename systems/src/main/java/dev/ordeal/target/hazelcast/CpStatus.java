@@ -25,19 +25,18 @@ final class CpStatus {
 
   /** Asks for the members of the CP subsystem, which only a majority of them can answer. */
   CompletionStage<Boolean> serves() {
-    return Probe.ask(
-        () -> {
-          String answer;
-          try {
-            answer = get("/hazelcast/rest/cp-subsystem/members");
-          } catch (SocketTimeoutException e) {
-            throw new IOException("the CP subsystem has not formed, or has no majority", e);
-          }
-          if (!answer.startsWith(OK)) {
-            throw new IOException("the CP subsystem answers " + answer);
-          }
-          return true;
-        });
+    return Probe.ask(() -> {
+      String answer;
+      try {
+        answer = get("/hazelcast/rest/cp-subsystem/members");
+      } catch (SocketTimeoutException e) {
+        throw new IOException("the CP subsystem has not formed, or has no majority", e);
+      }
+      if (!answer.startsWith(OK)) {
+        throw new IOException("the CP subsystem answers " + answer);
+      }
+      return true;
+    });
   }
 
   /**

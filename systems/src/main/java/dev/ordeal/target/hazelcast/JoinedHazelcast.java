@@ -33,12 +33,11 @@ final class JoinedHazelcast extends JoinedTarget implements PreparingTarget {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (CpConnection connection = connect(view.address(HazelcastTarget.CLIENT))) {
-            return connection.register(runName()).isNull();
-          }
-        });
+    return Probe.ask(() -> {
+      try (CpConnection connection = connect(view.address(HazelcastTarget.CLIENT))) {
+        return connection.register(runName()).isNull();
+      }
+    });
   }
 
   /** The library reports a wrong name just like a member that is still starting. */

@@ -96,9 +96,9 @@ final class MemberConfig {
   /** Returns further lines of {@code raft-algorithm}, with which the configuration ends. */
   static String log(int commitsPerSnapshot, int entriesPerRequest) {
     return """
-        commit-index-advance-count-to-snapshot: %d
-        append-request-max-entry-count: %d
-        """
+    commit-index-advance-count-to-snapshot: %d
+    append-request-max-entry-count: %d
+    """
         .formatted(commitsPerSnapshot, entriesPerRequest)
         .indent(6);
   }

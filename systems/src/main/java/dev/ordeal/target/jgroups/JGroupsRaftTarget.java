@@ -145,19 +145,14 @@ public record JGroupsRaftTarget(Settings settings) implements ManagedRaftTarget 
   public Optional<String> upgradeRefusal() {
     return ManagedRaftTarget.super
         .upgradeRefusal()
-        .or(
-            () ->
-                upgraded()
-                    .map(
-                        next ->
-                            new VersionStep(
-                                jgroupsVersion(), ((JGroupsRaftTarget) next).jgroupsVersion()))
-                    .filter(step -> !step.isPatch())
-                    .map(
-                        step ->
-                            "jgroups-raft has no rolling upgrade from %s to %s: they bring JGroups %s and %s, whose minor versions must be the same"
-                                .formatted(
-                                    version(), upgradeTo().orElseThrow(), step.from(), step.to())));
+        .or(() ->
+            upgraded()
+                .map(next ->
+                    new VersionStep(jgroupsVersion(), ((JGroupsRaftTarget) next).jgroupsVersion()))
+                .filter(step -> !step.isPatch())
+                .map(step ->
+                    "jgroups-raft has no rolling upgrade from %s to %s: they bring JGroups %s and %s, whose minor versions must be the same"
+                        .formatted(version(), upgradeTo().orElseThrow(), step.from(), step.to())));
   }
 
   private String jgroupsVersion() {

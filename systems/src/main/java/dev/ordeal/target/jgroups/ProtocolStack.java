@@ -28,27 +28,27 @@ final class ProtocolStack {
             .map(address -> address.host() + "[" + address.port() + "]")
             .collect(Collectors.joining(","));
     return """
-        <config xmlns="urn:org:jgroups">
-          <TCP bind_addr="%s" bind_port="%d" port_range="0" %s diag.enabled="false"
-               sock_conn_timeout="%d"/>
-          <TCPPING initial_hosts="%s" port_range="0"/>
-          <MERGE3 min_interval="%d" max_interval="%d"/>
-          <FD_ALL3 timeout="%d" interval="%d"/>
-          <VERIFY_SUSPECT timeout="%d"/>
-          <pbcast.NAKACK2 xmit_interval="500" use_mcast_xmit="false"/>
-          <UNICAST3 xmit_interval="500" conn_expiry_timeout="0"/>
-          <pbcast.STABLE desired_avg_gossip="50000" max_bytes="4M"/>
-          <raft.NO_DUPES/>
-          <pbcast.GMS print_local_addr="true" join_timeout="1000"/>
-          <UFC max_credits="2M" min_threshold="0.4"/>
-          <MFC max_credits="2M" min_threshold="0.4"/>
-          <FRAG4 frag_size="60K"/>
-          <raft.%s/>
-          <raft.RAFT members="%s" raft_id="%s" log_dir="%s"%s
-                     log_class="org.jgroups.protocols.raft.FileBasedLog"/>
-          <raft.REDIRECT/>
-        </config>
-        """
+    <config xmlns="urn:org:jgroups">
+      <TCP bind_addr="%s" bind_port="%d" port_range="0" %s diag.enabled="false"
+           sock_conn_timeout="%d"/>
+      <TCPPING initial_hosts="%s" port_range="0"/>
+      <MERGE3 min_interval="%d" max_interval="%d"/>
+      <FD_ALL3 timeout="%d" interval="%d"/>
+      <VERIFY_SUSPECT timeout="%d"/>
+      <pbcast.NAKACK2 xmit_interval="500" use_mcast_xmit="false"/>
+      <UNICAST3 xmit_interval="500" conn_expiry_timeout="0"/>
+      <pbcast.STABLE desired_avg_gossip="50000" max_bytes="4M"/>
+      <raft.NO_DUPES/>
+      <pbcast.GMS print_local_addr="true" join_timeout="1000"/>
+      <UFC max_credits="2M" min_threshold="0.4"/>
+      <MFC max_credits="2M" min_threshold="0.4"/>
+      <FRAG4 frag_size="60K"/>
+      <raft.%s/>
+      <raft.RAFT members="%s" raft_id="%s" log_dir="%s"%s
+                 log_class="org.jgroups.protocols.raft.FileBasedLog"/>
+      <raft.REDIRECT/>
+    </config>
+    """
         .formatted(
             own.host(),
             own.port(),
@@ -91,12 +91,11 @@ final class ProtocolStack {
   static String links(NodeView view) {
     return view.nodes().stream()
         .filter(member -> !member.equals(view.node()))
-        .map(
-            member ->
-                announced(view, member).toString().replace(":", "\\:")
-                    + "="
-                    + view.dial(member, JGroupsRaftTarget.PEER)
-                    + "\n")
+        .map(member ->
+            announced(view, member).toString().replace(":", "\\:")
+                + "="
+                + view.dial(member, JGroupsRaftTarget.PEER)
+                + "\n")
         .collect(Collectors.joining());
   }
 }

@@ -67,9 +67,8 @@ record Broker(HostPort address) {
             "604800000",
             "retention.bytes",
             "-1")
-        .forEach(
-            (key, value) ->
-                topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
+        .forEach((key, value) ->
+            topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
     CreateTopicsRequestData data = new CreateTopicsRequestData().setTimeoutMs(MILLIS);
     data.topics().add(topic);
     CreatableTopicResult result =

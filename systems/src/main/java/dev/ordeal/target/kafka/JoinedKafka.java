@@ -25,12 +25,11 @@ final class JoinedKafka extends JoinedTarget implements PreparingTarget {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () ->
-            isReady(
-                new Broker(view.address(KafkaTarget.CLIENT)),
-                Topic.partitions(view),
-                view.nodes().size()));
+    return Probe.ask(() ->
+        isReady(
+            new Broker(view.address(KafkaTarget.CLIENT)),
+            Topic.partitions(view),
+            view.nodes().size()));
   }
 
   private boolean isReady(Broker broker, int partitions, int replicas) throws IOException {
@@ -78,14 +77,13 @@ final class JoinedKafka extends JoinedTarget implements PreparingTarget {
   @Override
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
     Broker broker = new Broker(view.address(KafkaTarget.CLIENT));
-    return Probe.ask(
-        () -> {
-          Optional<Integer> leader =
-              partition(broker.metadata(runName())).flatMap(partition -> partition.leaderId);
-          return leader.isPresent() && broker.hasId(leader.get())
-              ? Map.of(Topic.NAME, view.node())
-              : Map.of();
-        });
+    return Probe.ask(() -> {
+      Optional<Integer> leader =
+          partition(broker.metadata(runName())).flatMap(partition -> partition.leaderId);
+      return leader.isPresent() && broker.hasId(leader.get())
+          ? Map.of(Topic.NAME, view.node())
+          : Map.of();
+    });
   }
 
   @Override

@@ -28,12 +28,11 @@ public final class Kafka {
   public static Role cluster(int brokers, String version) {
     Server server =
         Server.like(new KafkaTarget().with(Map.of("version", version)))
-            .launched(
-                launch ->
-                    launch.file(
-                        KafkaTarget.CONFIG,
-                        launch.files().get(KafkaTarget.CONFIG)
-                            + ServerConfig.forApplications(brokers)));
+            .launched(launch ->
+                launch.file(
+                    KafkaTarget.CONFIG,
+                    launch.files().get(KafkaTarget.CONFIG)
+                        + ServerConfig.forApplications(brokers)));
     return new Role("kafka", brokers, server);
   }
 }

@@ -64,13 +64,13 @@ final class ServerConfig {
   /** Returns the lines that let applications use topics as usual. */
   static String forApplications(int brokers) {
     return """
-        auto.create.topics.enable=true
-        default.replication.factor=%1$d
-        log.index.size.max.bytes=65536
-        share.coordinator.state.topic.replication.factor=%1$d
-        share.coordinator.state.topic.min.isr=%2$d
-        share.coordinator.state.topic.num.partitions=1
-        """
+    auto.create.topics.enable=true
+    default.replication.factor=%1$d
+    log.index.size.max.bytes=65536
+    share.coordinator.state.topic.replication.factor=%1$d
+    share.coordinator.state.topic.min.isr=%2$d
+    share.coordinator.state.topic.num.partitions=1
+    """
         .formatted(Math.min(3, brokers), Math.min(3, brokers) / 2 + 1);
   }
 
@@ -79,14 +79,14 @@ final class ServerConfig {
    */
   static String forGroups(int brokers) {
     return """
-        min.insync.replicas=%2$d
-        offsets.topic.replication.factor=%1$d
-        offsets.topic.num.partitions=1
-        transaction.state.log.replication.factor=%1$d
-        transaction.state.log.min.isr=%2$d
-        transaction.state.log.num.partitions=1
-        group.initial.rebalance.delay.ms=0
-        """
+    min.insync.replicas=%2$d
+    offsets.topic.replication.factor=%1$d
+    offsets.topic.num.partitions=1
+    transaction.state.log.replication.factor=%1$d
+    transaction.state.log.min.isr=%2$d
+    transaction.state.log.num.partitions=1
+    group.initial.rebalance.delay.ms=0
+    """
         .formatted(Math.min(3, brokers), Math.min(3, brokers) / 2 + 1);
   }
 

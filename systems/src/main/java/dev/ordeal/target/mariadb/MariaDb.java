@@ -48,19 +48,18 @@ public final class MariaDb {
    * @param options of {@code mariadbd}, such as {@code "--transaction-isolation=read-committed"}
    */
   public static Server server(String... options) {
-    return Server.of(
-            view ->
-                Launch.of(
-                    Stream.concat(
-                            Stream.of(
-                                "bash",
-                                "-c",
-                                SCRIPT,
-                                PROGRAM,
-                                view.dataDirectory(),
-                                view.bind(Server.CLIENT).host()),
-                            Stream.of(options))
-                        .toList()))
+    return Server.of(view ->
+            Launch.of(
+                Stream.concat(
+                        Stream.of(
+                            "bash",
+                            "-c",
+                            SCRIPT,
+                            PROGRAM,
+                            view.dataDirectory(),
+                            view.bind(Server.CLIENT).host()),
+                        Stream.of(options))
+                    .toList()))
         .needing(PROGRAM, "mariadb-server-core")
         .port(3306)
         .probingClients()

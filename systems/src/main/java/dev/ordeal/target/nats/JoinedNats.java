@@ -28,22 +28,20 @@ final class JoinedNats extends JoinedTarget implements PreparingTarget {
 
   @Override
   public CompletionStage<String> version(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (DataStream stream = new DataStream(access(view))) {
-            return stream.version();
-          }
-        });
+    return Probe.ask(() -> {
+      try (DataStream stream = new DataStream(access(view))) {
+        return stream.version();
+      }
+    });
   }
 
   @Override
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (DataStream stream = new DataStream(access(view))) {
-            return stream.isLeader() ? Map.of("stream", view.node()) : Map.of();
-          }
-        });
+    return Probe.ask(() -> {
+      try (DataStream stream = new DataStream(access(view))) {
+        return stream.isLeader() ? Map.of("stream", view.node()) : Map.of();
+      }
+    });
   }
 
   @Override

@@ -238,33 +238,29 @@ public record NatsTarget(Settings settings)
         settings.get(SMALL_BLOCKS) && view.workload().equals(RegisterWorkload.NAME)
             ? OptionalInt.of(SMALL_STREAM_BYTES)
             : OptionalInt.empty();
-    return Probe.ask(
-        () -> {
-          try (DataStream stream = new DataStream(access)) {
-            return stream.isReady(
-                stream.configuration(replicas, isSet, settings.get(READS), bytesMax));
-          }
-        });
+    return Probe.ask(() -> {
+      try (DataStream stream = new DataStream(access)) {
+        return stream.isReady(stream.configuration(replicas, isSet, settings.get(READS), bytesMax));
+      }
+    });
   }
 
   @Override
   public CompletionStage<String> version(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (DataStream stream = new DataStream(new StreamAccess(view.address(CLIENT)))) {
-            return stream.version();
-          }
-        });
+    return Probe.ask(() -> {
+      try (DataStream stream = new DataStream(new StreamAccess(view.address(CLIENT)))) {
+        return stream.version();
+      }
+    });
   }
 
   @Override
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (DataStream stream = new DataStream(new StreamAccess(view.address(CLIENT)))) {
-            return Map.of("stream", stream.leader());
-          }
-        });
+    return Probe.ask(() -> {
+      try (DataStream stream = new DataStream(new StreamAccess(view.address(CLIENT)))) {
+        return Map.of("stream", stream.leader());
+      }
+    });
   }
 
   @Override

@@ -55,16 +55,15 @@ public final class Postgres {
       options.addAll(List.of("-c", setting));
     }
     return server()
-        .launched(
-            usual ->
-                new Launch(
-                    Stream.concat(usual.command().stream(), options.stream()).toList(),
-                    usual.environment(),
-                    usual.files(),
-                    usual.dataFiles(),
-                    usual.logFiles(),
-                    usual.peersByName(),
-                    usual.container()));
+        .launched(usual ->
+            new Launch(
+                Stream.concat(usual.command().stream(), options.stream()).toList(),
+                usual.environment(),
+                usual.files(),
+                usual.dataFiles(),
+                usual.logFiles(),
+                usual.peersByName(),
+                usual.container()));
   }
 
   /**

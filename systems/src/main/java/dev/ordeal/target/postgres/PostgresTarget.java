@@ -72,25 +72,25 @@ public record PostgresTarget(Settings settings)
   private static final String PREPARATION =
       FUNCTIONS
           + """
-      create --no-sync --wal-segsize=1
-      sed -i -E -e 's/^(shared_buffers) .*/\\1 = 16MB/' -e 's/^#(wal_keep_size) .*/\\1 = 1GB/' \\
-        -e 's/^#(recovery_init_sync_method) .*/\\1 = syncfs/' \\
-        -e 's/^#(max_files_per_process) .*/\\1 = 100/' -e '/^\\s*(#|$)/d' "$data/db/postgresql.conf"
-      """;
+          create --no-sync --wal-segsize=1
+          sed -i -E -e 's/^(shared_buffers) .*/\\1 = 16MB/' -e 's/^#(wal_keep_size) .*/\\1 = 1GB/' \\
+            -e 's/^#(recovery_init_sync_method) .*/\\1 = syncfs/' \\
+            -e 's/^#(max_files_per_process) .*/\\1 = 100/' -e '/^\\s*(#|$)/d' "$data/db/postgresql.conf"
+          """;
 
   /** Starts a server; a standby without data first copies those of the primary. */
   private static final String SCRIPT =
       FUNCTIONS
           + """
-      address=$2 primary=$3 synchronous=$4
-      if [ ! -s "$data/db/PG_VERSION" ] && [ -z "$primary" ]; then create; fi
-      until [ -s "$data/db/PG_VERSION" ]; do
-        rm -rf "$data/db"
-        beside pg_basebackup -h "$primary" -U postgres -R -c fast -D "$data/db" || sleep 0.2
-      done
-      exec "$server" -D "$data/db" -c listen_addresses="$address" \\
-        -c unix_socket_directories= -c max_connections=200 -c synchronous_commit="$synchronous" "${@:5}"
-      """;
+          address=$2 primary=$3 synchronous=$4
+          if [ ! -s "$data/db/PG_VERSION" ] && [ -z "$primary" ]; then create; fi
+          until [ -s "$data/db/PG_VERSION" ]; do
+            rm -rf "$data/db"
+            beside pg_basebackup -h "$primary" -U postgres -R -c fast -D "$data/db" || sleep 0.2
+          done
+          exec "$server" -D "$data/db" -c listen_addresses="$address" \\
+            -c unix_socket_directories= -c max_connections=200 -c synchronous_commit="$synchronous" "${@:5}"
+          """;
 
   /** Where clients read. */
   enum Reads {

@@ -22,11 +22,10 @@ public final class AdminClient {
 
   public static CompletionStage<Boolean> changeMembers(
       ClientView view, long number, List<String> members) {
-    return Probe.ask(
-        () -> {
-          ask(view, view.node(), "admin members " + number + " " + String.join(" ", members));
-          return true;
-        });
+    return Probe.ask(() -> {
+      ask(view, view.node(), "admin members " + number + " " + String.join(" ", members));
+      return true;
+    });
   }
 
   private static String ask(ClientView view, String node, String request) throws IOException {

@@ -55,16 +55,15 @@ public final class RaftClient extends JsonRegisterClient<NodeConnection> {
    * @param port the port for clients
    */
   public static CompletionStage<Map<String, String>> leaders(ClientView view, String port) {
-    return Probe.ask(
-        () -> {
-          try (NodeConnection connection = new NodeConnection(view.address(port))) {
-            String[] answer = connection.ask("leader").split(" ", 2);
-            if (!answer[0].equals("ok")) {
-              throw new IOException("it knows no leader");
-            }
-            return Map.of(GROUP, answer[1]);
-          }
-        });
+    return Probe.ask(() -> {
+      try (NodeConnection connection = new NodeConnection(view.address(port))) {
+        String[] answer = connection.ask("leader").split(" ", 2);
+        if (!answer[0].equals("ok")) {
+          throw new IOException("it knows no leader");
+        }
+        return Map.of(GROUP, answer[1]);
+      }
+    });
   }
 
   @Override

@@ -26,18 +26,16 @@ final class JoinedRedis extends JoinedTarget {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (RedisNode node = new RedisNode(view)) {
-            return node.isReady();
-          } catch (JedisDataException e) {
-            if (String.valueOf(e.getMessage())
-                .matches("(?s)(WRONGPASS|NOAUTH|DENIED|ERR .*password).*")) {
-              throw new IOException(
-                  RefusedLogin.error(e.getMessage() + "; check REDISCLI_AUTH"), e);
-            }
-            throw e;
-          }
-        });
+    return Probe.ask(() -> {
+      try (RedisNode node = new RedisNode(view)) {
+        return node.isReady();
+      } catch (JedisDataException e) {
+        if (String.valueOf(e.getMessage())
+            .matches("(?s)(WRONGPASS|NOAUTH|DENIED|ERR .*password).*")) {
+          throw new IOException(RefusedLogin.error(e.getMessage() + "; check REDISCLI_AUTH"), e);
+        }
+        throw e;
+      }
+    });
   }
 }

@@ -18,24 +18,23 @@ public final class Redis {
    * @param options of {@code redis-server}, such as {@code "--appendfsync", "everysec"}
    */
   public static Server server(String... options) {
-    return Server.of(
-            view ->
-                Launch.of(
-                    Stream.concat(
-                            Stream.of(
-                                "redis-server",
-                                "--bind",
-                                view.bind(Server.CLIENT).host(),
-                                "--protected-mode",
-                                "no",
-                                "--dir",
-                                view.dataDirectory(),
-                                "--appendonly",
-                                "yes",
-                                "--appendfsync",
-                                "always"),
-                            Stream.of(options))
-                        .toList()))
+    return Server.of(view ->
+            Launch.of(
+                Stream.concat(
+                        Stream.of(
+                            "redis-server",
+                            "--bind",
+                            view.bind(Server.CLIENT).host(),
+                            "--protected-mode",
+                            "no",
+                            "--dir",
+                            view.dataDirectory(),
+                            "--appendonly",
+                            "yes",
+                            "--appendfsync",
+                            "always"),
+                        Stream.of(options))
+                    .toList()))
         .needing("redis-server", "redis-server")
         .port(6379)
         .readyIf("PING\r\n", "+PONG")

@@ -241,32 +241,29 @@ public record RedisTarget(Settings settings)
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (RedisNode node = new RedisNode(view)) {
-            return node.isReady();
-          }
-        });
+    return Probe.ask(() -> {
+      try (RedisNode node = new RedisNode(view)) {
+        return node.isReady();
+      }
+    });
   }
 
   @Override
   public CompletionStage<String> version(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (RedisNode node = new RedisNode(view)) {
-            return node.version();
-          }
-        });
+    return Probe.ask(() -> {
+      try (RedisNode node = new RedisNode(view)) {
+        return node.version();
+      }
+    });
   }
 
   @Override
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return Probe.ask(
-        () -> {
-          try (RedisNode node = new RedisNode(view)) {
-            return Map.of(MASTER, node.master());
-          }
-        });
+    return Probe.ask(() -> {
+      try (RedisNode node = new RedisNode(view)) {
+        return Map.of(MASTER, node.master());
+      }
+    });
   }
 
   @Override

@@ -40,10 +40,9 @@ final class JoinedZooKeeper extends JoinedTarget {
 
   @Override
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return Probe.ask(
-        () ->
-            new ServerStatus(view.address(ZooKeeperTarget.CLIENT)).leads()
-                ? Map.of(ZooKeeperTarget.GROUP, view.node())
-                : Map.of());
+    return Probe.ask(() ->
+        new ServerStatus(view.address(ZooKeeperTarget.CLIENT)).leads()
+            ? Map.of(ZooKeeperTarget.GROUP, view.node())
+            : Map.of());
   }
 }

@@ -23,25 +23,21 @@ final class ServerStatus {
 
   /** Asks whether the server is part of a quorum and serves clients. */
   CompletionStage<Boolean> serves() {
-    return Probe.ask(
-        () -> {
-          String answer = ask("srvr");
-          if (field(answer, "Mode: ").isEmpty()) {
-            throw new IOException(answer.strip());
-          }
-          return true;
-        });
+    return Probe.ask(() -> {
+      String answer = ask("srvr");
+      if (field(answer, "Mode: ").isEmpty()) {
+        throw new IOException(answer.strip());
+      }
+      return true;
+    });
   }
 
   /** Asks a leader for its name; nobody else knows the leader, so they answer with no entry. */
   CompletionStage<Map<String, String>> leader(String group) {
-    return Probe.ask(
-        () ->
-            leads()
-                ? field(ask("conf"), "serverId=")
-                    .map(id -> Map.of(group, "n" + id))
-                    .orElse(Map.of())
-                : Map.of());
+    return Probe.ask(() ->
+        leads()
+            ? field(ask("conf"), "serverId=").map(id -> Map.of(group, "n" + id)).orElse(Map.of())
+            : Map.of());
   }
 
   /** Reads metrics, connections, watches and sessions, for which the server takes their locks. */

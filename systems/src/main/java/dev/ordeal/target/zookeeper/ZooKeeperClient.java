@@ -79,9 +79,8 @@ final class ZooKeeperClient implements Client {
   }
 
   private CompletionStage<Completion> read(CompletionStage<Reply> request) {
-    return request.thenApply(
-        reply ->
-            isValue(reply) ? Completion.ok(value(reply)) : Completion.fail(null, reason(reply)));
+    return request.thenApply(reply ->
+        isValue(reply) ? Completion.ok(value(reply)) : Completion.fail(null, reason(reply)));
   }
 
   /** Reads a znode in the chosen way; the reply is of the first request that failed. */
@@ -122,27 +121,24 @@ final class ZooKeeperClient implements Client {
       Operation operation, String path, String content, int attempts) {
     Session used = session;
     return used.set(path, content)
-        .thenCompose(
-            set ->
-                set.code() == Code.NONODE
-                    ? used.create(path, content)
-                        .thenCompose(
-                            created ->
-                                created.code() == Code.NODEEXISTS && attempts > 1
-                                    ? write(operation, path, content, attempts - 1)
-                                    : written(operation, created))
-                    : written(operation, set));
+        .thenCompose(set ->
+            set.code() == Code.NONODE
+                ? used.create(path, content)
+                    .thenCompose(created ->
+                        created.code() == Code.NODEEXISTS && attempts > 1
+                            ? write(operation, path, content, attempts - 1)
+                            : written(operation, created))
+                : written(operation, set));
   }
 
   /** A quorum also commits the error that there is no such znode. */
   private CompletionStage<Completion> delete(Operation operation, String path) {
     return session
         .delete(path)
-        .thenCompose(
-            reply ->
-                reply.code() == Code.NONODE
-                    ? CompletableFuture.completedFuture(Completion.ok(null))
-                    : written(operation, reply));
+        .thenCompose(reply ->
+            reply.code() == Code.NONODE
+                ? CompletableFuture.completedFuture(Completion.ok(null))
+                : written(operation, reply));
   }
 
   private CompletionStage<Completion> cas(Operation operation, String path, int attempts) {
@@ -151,31 +147,29 @@ final class ZooKeeperClient implements Client {
     }
     Session used = session;
     return get(path)
-        .thenCompose(
-            read -> {
-              if (!isValue(read)) {
-                return failed(operation, "the read before failed: " + reason(read));
-              }
-              Object actual = value(read);
-              if (!Objects.equals(actual, JsonValue.canonical(pair.get(0)))) {
-                return failed(operation, "cas-mismatch: actual " + actual);
-              }
-              String content;
-              try {
-                content = text(pair.get(1));
-              } catch (JsonProcessingException e) {
-                return failed(operation, "not sent: " + e.getMessage());
-              }
-              CompletionStage<Reply> replaced =
-                  read.code() == Code.NONODE
-                      ? used.create(path, content)
-                      : used.set(path, content, read.version());
-              return replaced.thenCompose(
-                  reply ->
-                      isRefused(reply) && attempts > 1
-                          ? cas(operation, path, attempts - 1)
-                          : written(operation, reply));
-            });
+        .thenCompose(read -> {
+          if (!isValue(read)) {
+            return failed(operation, "the read before failed: " + reason(read));
+          }
+          Object actual = value(read);
+          if (!Objects.equals(actual, JsonValue.canonical(pair.get(0)))) {
+            return failed(operation, "cas-mismatch: actual " + actual);
+          }
+          String content;
+          try {
+            content = text(pair.get(1));
+          } catch (JsonProcessingException e) {
+            return failed(operation, "not sent: " + e.getMessage());
+          }
+          CompletionStage<Reply> replaced =
+              read.code() == Code.NONODE
+                  ? used.create(path, content)
+                  : used.set(path, content, read.version());
+          return replaced.thenCompose(reply ->
+              isRefused(reply) && attempts > 1
+                  ? cas(operation, path, attempts - 1)
+                  : written(operation, reply));
+        });
   }
 
   /** Returns whether the server refused a change because the znode is not as it was read. */

@@ -244,21 +244,19 @@ public record ZooKeeperTarget(Settings settings)
   public Optional<Target> upgraded() {
     return UpgradableTarget.super
         .upgraded()
-        .map(
-            next ->
-                Version.isBefore(version(), "3.5.0")
-                    ? next.with(next.settings().with(TRUST_EMPTY, true))
-                    : next);
+        .map(next ->
+            Version.isBefore(version(), "3.5.0")
+                ? next.with(next.settings().with(TRUST_EMPTY, true))
+                : next);
   }
 
   /** The release notes name the two minor versions before, but none before 3.6 except the last. */
   @Override
   public Optional<String> upgradeRefusal() {
     return upgradeTo()
-        .flatMap(
-            next ->
-                new VersionStep(version(), next)
-                    .refusal(name(), Version.isBefore(version(), "3.6.0") ? 1 : 2));
+        .flatMap(next ->
+            new VersionStep(version(), next)
+                .refusal(name(), Version.isBefore(version(), "3.6.0") ? 1 : 2));
   }
 
   @Override

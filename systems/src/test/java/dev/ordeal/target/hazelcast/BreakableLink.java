@@ -13,16 +13,15 @@ final class BreakableLink implements AutoCloseable {
   private volatile boolean breaking;
 
   BreakableLink(int port) throws IOException {
-    daemon(
-        () -> {
-          while (true) {
-            Socket client = front.accept();
-            Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
-            breaking = false;
-            daemon(() -> forward(client, server, true));
-            daemon(() -> forward(server, client, false));
-          }
-        });
+    daemon(() -> {
+      while (true) {
+        Socket client = front.accept();
+        Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
+        breaking = false;
+        daemon(() -> forward(client, server, true));
+        daemon(() -> forward(server, client, false));
+      }
+    });
   }
 
   int port() {
@@ -59,14 +58,13 @@ final class BreakableLink implements AutoCloseable {
 
   private static void daemon(Task task) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                task.run();
-              } catch (IOException e) {
-                // The connection or the test is over.
-              }
-            });
+        new Thread(() -> {
+          try {
+            task.run();
+          } catch (IOException e) {
+            // The connection or the test is over.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -270,17 +270,16 @@ public final class EventualKeys {
     }
     syncAt = nanos + SYNC_NANOS;
     syncs++;
-    owned.forEach(
-        (group, partition) -> {
-          List<String> others = others(group);
-          if (!partition.isEmpty() && !others.isEmpty()) {
-            sendDigest(others.get(syncs % others.size()), group, partition);
-          }
-          tombstones.dropSettled(group, partition, others, nanos);
-          if (ring.replicasOf(group).get(0).equals(node)) {
-            tombstones.ask(group, partition, others);
-          }
-        });
+    owned.forEach((group, partition) -> {
+      List<String> others = others(group);
+      if (!partition.isEmpty() && !others.isEmpty()) {
+        sendDigest(others.get(syncs % others.size()), group, partition);
+      }
+      tombstones.dropSettled(group, partition, others, nanos);
+      if (ring.replicasOf(group).get(0).equals(node)) {
+        tombstones.ask(group, partition, others);
+      }
+    });
   }
 
   private void sendDigest(String to, int group, Partition partition) {

@@ -128,11 +128,10 @@ public final class InvariantChecker {
     }
     for (GroupHistory group : groups.values()) {
       List<ReplicaState> running = new ArrayList<>(group.replicas());
-      running.removeIf(
-          replica ->
-              !group.isOnMember(replica)
-                  || !healed.contains(replica.node)
-                  || !observers.get(replica.node).isRunning());
+      running.removeIf(replica ->
+          !group.isOnMember(replica)
+              || !healed.contains(replica.node)
+              || !observers.get(replica.node).isRunning());
       new EveryGroupHasALeader().settled(group, running, found);
       new ReplicasConverge().settled(running, found);
     }

@@ -343,10 +343,9 @@ public final class Mutants {
     }
     return byId(id.get())
         .map(Mutant::policies)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown planted bug '%s'; available: %s".formatted(id.get(), ids())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown planted bug '%s'; available: %s".formatted(id.get(), ids())));
   }
 
   private static String ids() {

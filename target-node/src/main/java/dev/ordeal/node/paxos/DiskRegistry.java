@@ -133,11 +133,10 @@ final class DiskRegistry {
   /** Deletes the data of groups that this node left long ago, and remembers not to vote there. */
   void deleteObsolete() {
     if (groups.isAdmitted()) {
-      groups.deleteObsolete(
-          epochs -> {
-            forgotten = epochs;
-            return record();
-          });
+      groups.deleteObsolete(epochs -> {
+        forgotten = epochs;
+        return record();
+      });
     }
   }
 

@@ -116,13 +116,12 @@ final class EventualPart {
   List<Supplier<List<LogRecord>>> snapshots() {
     List<Supplier<List<LogRecord>>> snapshots = new ArrayList<>();
     keys.filter(all -> all.clockMillis() > 0)
-        .ifPresent(
-            all -> {
-              snapshots.add(() -> List.of(new LogRecord.Eventual(all.clockMillis(), List.of())));
-              for (int group : all.partitions()) {
-                snapshots.add(() -> snapshot(all, group));
-              }
-            });
+        .ifPresent(all -> {
+          snapshots.add(() -> List.of(new LogRecord.Eventual(all.clockMillis(), List.of())));
+          for (int group : all.partitions()) {
+            snapshots.add(() -> snapshot(all, group));
+          }
+        });
     return snapshots;
   }
 

@@ -59,11 +59,10 @@ final class Rebalancer {
         .hosted(groupOfRing)
         .filter(Replica::isLeading)
         .flatMap(replica -> news(replica.store()))
-        .ifPresent(
-            news -> {
-              onNews(news);
-              settings.peers().forEach(each -> groups.send(each, news));
-            });
+        .ifPresent(news -> {
+          onNews(news);
+          settings.peers().forEach(each -> groups.send(each, news));
+        });
     // A node that must still understand older ones has no epochs.
     if (settings.reads().byFollowers()) {
       move(now);

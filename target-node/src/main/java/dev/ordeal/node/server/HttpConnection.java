@@ -92,11 +92,10 @@ final class HttpConnection extends ChannelDuplexHandler {
     unsent += size;
     connections.changed(this, size);
     ChannelPromise written = promise.unvoid();
-    written.addListener(
-        done -> {
-          unsent -= size;
-          connections.changed(this, -size);
-        });
+    written.addListener(done -> {
+      unsent -= size;
+      connections.changed(this, -size);
+    });
     ctx.write(message, written);
   }
 }

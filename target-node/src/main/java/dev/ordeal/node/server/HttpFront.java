@@ -43,7 +43,9 @@ final class HttpFront implements Closeable {
   private volatile HttpCall.Handler handler;
 
   private HttpFront(String name) {
-    thread = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("http-" + name, true), NioIoHandler.newFactory());
+    thread =
+        new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("http-" + name, true), NioIoHandler.newFactory());
   }
 
   /**

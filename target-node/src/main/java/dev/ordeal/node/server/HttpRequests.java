@@ -75,15 +75,14 @@ final class HttpRequests extends SimpleChannelInboundHandler<FullHttpRequest> {
   private void answer(ChannelHandlerContext ctx, Supplier<HttpReply> reply, boolean keepAlive) {
     connection.enter(HttpConnection.Phase.SENDING);
     ctx.writeAndFlush(response(reply.get(), keepAlive))
-        .addListener(
-            (ChannelFuture sent) -> {
-              if (sent.isSuccess() && keepAlive) {
-                connection.enter(HttpConnection.Phase.IDLE);
-                ctx.channel().config().setAutoRead(true);
-              } else {
-                ctx.close();
-              }
-            });
+        .addListener((ChannelFuture sent) -> {
+          if (sent.isSuccess() && keepAlive) {
+            connection.enter(HttpConnection.Phase.IDLE);
+            ctx.channel().config().setAutoRead(true);
+          } else {
+            ctx.close();
+          }
+        });
   }
 
   /**

@@ -95,11 +95,10 @@ final class KeyValueHandler implements HttpCall.Handler {
     }
     Request request = parsed.request();
     long call =
-        calls.admit(
-            outcome -> {
-              long nanos = System.nanoTime() - arrived;
-              answer.send(() -> reply(parsed, nanos, outcome));
-            });
+        calls.admit(outcome -> {
+          long nanos = System.nanoTime() - arrived;
+          answer.send(() -> reply(parsed, nanos, outcome));
+        });
     if (call == 0) {
       refuse(answer, 429, "overloaded", "too many waiting requests, or the node is stopping");
       return;

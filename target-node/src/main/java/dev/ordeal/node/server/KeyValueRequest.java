@@ -211,11 +211,10 @@ record KeyValueRequest(Request request, Optional<Integer> timeoutMillis) {
     return Optional.of(query)
         .filter(each -> each.startsWith(READ))
         .flatMap(each -> ReadMode.of(each.substring(READ.length())))
-        .orElseThrow(
-            () ->
-                new BadRequestException(
-                    "query: expected read= and one of %s, found %s"
-                        .formatted(ReadMode.codes(), query)));
+        .orElseThrow(() ->
+            new BadRequestException(
+                "query: expected read= and one of %s, found %s"
+                    .formatted(ReadMode.codes(), query)));
   }
 
   /** Reads need no id, because they can always be repeated. */

@@ -184,19 +184,16 @@ public final class NodeServer implements AutoCloseable {
             new CoreInspection(),
             new StatusPage(config, hasTags, policies.plant(), network::links),
             metrics);
-    http.start(
-        (call, answer) -> {
-          boolean isForClients = KeyValueRequest.isForClients(call);
-          HttpCall.Handler other = EventualHandler.isFor(call) ? eventual : inspection;
-          (isForClients ? keyValue : other).handle(call, answer);
-        });
+    http.start((call, answer) -> {
+      boolean isForClients = KeyValueRequest.isForClients(call);
+      HttpCall.Handler other = EventualHandler.isFor(call) ? eventual : inspection;
+      (isForClients ? keyValue : other).handle(call, answer);
+    });
     admin.ifPresent(front -> front.start(inspection));
     policies
         .plant()
-        .ifPresent(
-            plant ->
-                LOG.warn(
-                    "BROKEN ON PURPOSE: planted bug {}; do not keep data in this node", plant));
+        .ifPresent(plant ->
+            LOG.warn("BROKEN ON PURPOSE: planted bug {}; do not keep data in this node", plant));
     if (config.secret().isEmpty() && !config.peers().isEmpty()) {
       LOG.warn(
           "NO SECRET: any program that reaches {} can act as a node, and read and change all data;"
@@ -268,10 +265,8 @@ public final class NodeServer implements AutoCloseable {
   }
 
   private void refused(long seen) {
-    loop.inspect(
-        () ->
-            core.incarnationAfter(seen)
-                .ifPresent(next -> ended.complete(new Ending.Outdated(next))));
+    loop.inspect(() ->
+        core.incarnationAfter(seen).ifPresent(next -> ended.complete(new Ending.Outdated(next))));
   }
 
   /** Stops the node after an error, except for {@code /health}. */
@@ -374,11 +369,10 @@ public final class NodeServer implements AutoCloseable {
   private static ClusterSecret secret(NodeConfig config) {
     return config
         .secret()
-        .orElseGet(
-            () ->
-                config.peers().isEmpty()
-                    ? ClusterSecret.random()
-                    : new ClusterSecret("no secret in the cluster " + config.cluster()));
+        .orElseGet(() ->
+            config.peers().isEmpty()
+                ? ClusterSecret.random()
+                : new ClusterSecret("no secret in the cluster " + config.cluster()));
   }
 
   /** Differs between nodes and starts, so that nodes do not campaign at the same time. */

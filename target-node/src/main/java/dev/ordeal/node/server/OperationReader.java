@@ -152,11 +152,10 @@ final class OperationReader {
       }
       default ->
           change(where, key, name, value)
-              .orElseThrow(
-                  () ->
-                      new BadRequestException(
-                          "%s: expected one of read, write, delete, check, %s, found %s"
-                              .formatted(where, names(), name)));
+              .orElseThrow(() ->
+                  new BadRequestException(
+                      "%s: expected one of read, write, delete, check, %s, found %s"
+                          .formatted(where, names(), name)));
     };
   }
 

@@ -35,12 +35,11 @@ final class Version1Log {
    */
   static boolean beganCluster(List<LogRecord> records) {
     return records.stream()
-        .anyMatch(
-            each ->
-                each instanceof LogRecord.Disks disks
-                    && (disks.own() == LogRecord.Disks.OF_VERSION_1
-                        || disks.known().stream()
-                            .anyMatch(known -> known.disk() == LogRecord.Disks.OF_VERSION_1)));
+        .anyMatch(each ->
+            each instanceof LogRecord.Disks disks
+                && (disks.own() == LogRecord.Disks.OF_VERSION_1
+                    || disks.known().stream()
+                        .anyMatch(known -> known.disk() == LogRecord.Disks.OF_VERSION_1)));
   }
 
   /** Keeps the clients of a record apart from sessions, which version 1 did not have. */

@@ -220,19 +220,17 @@ public final class WalRecovery {
 
   private void cut(String name, int offset, int length, RecoveryRule rule) {
     repairs.add(name + ": cut from " + length + " to " + offset + " bytes: " + rule.meaning());
-    changes.add(
-        () -> {
-          disk.truncate(name, offset);
-          rules.makeDurable(disk, name);
-        });
+    changes.add(() -> {
+      disk.truncate(name, offset);
+      rules.makeDurable(disk, name);
+    });
   }
 
   private void drop(String name, RecoveryRule rule) {
     repairs.add(name + ": dropped: " + rule.meaning());
-    changes.add(
-        () -> {
-          disk.delete(name);
-          rules.makeNamesDurable(disk);
-        });
+    changes.add(() -> {
+      disk.delete(name);
+      rules.makeNamesDurable(disk);
+    });
   }
 }

@@ -91,15 +91,14 @@ public enum Change {
 
   private static Optional<Effect> add(String present, String argument) {
     return number(present)
-        .flatMap(
-            before -> {
-              long amount = number(argument).orElseThrow();
-              long sum = before + amount;
-              // The sum has the sign of neither only if it does not fit into 64 bits.
-              boolean fits = ((before ^ sum) & (amount ^ sum)) >= 0;
-              String next = Long.toString(sum);
-              return fits ? Optional.of(new Effect(next, Optional.of(next))) : Optional.empty();
-            });
+        .flatMap(before -> {
+          long amount = number(argument).orElseThrow();
+          long sum = before + amount;
+          // The sum has the sign of neither only if it does not fit into 64 bits.
+          boolean fits = ((before ^ sum) & (amount ^ sum)) >= 0;
+          String next = Long.toString(sum);
+          return fits ? Optional.of(new Effect(next, Optional.of(next))) : Optional.empty();
+        });
   }
 
   private static Optional<Effect> append(String present, String argument) {

@@ -105,9 +105,8 @@ public final class KeyValueStore {
   public StoreImage image(int partSize) {
     StoreImage.Builder image = new StoreImage.Builder(partSize, keys.hasVersions());
     keys.forEach(image::add);
-    clients.forEach(
-        (client, last) ->
-            image.add(new StoreImage.StoredReply(client, last.number(), last.outcome())));
+    clients.forEach((client, last) ->
+        image.add(new StoreImage.StoredReply(client, last.number(), last.outcome())));
     if (expiredUpTo > 0) {
       image.add(new StoreImage.StoredReply(EXPIRED, expiredUpTo, STALE));
     }

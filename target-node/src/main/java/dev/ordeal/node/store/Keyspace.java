@@ -50,9 +50,8 @@ final class Keyspace {
   }
 
   void forEach(Consumer<StoreImage.StoredValue> action) {
-    values.forEach(
-        (key, held) ->
-            action.accept(new StoreImage.StoredValue(key, held.value(), held.version())));
+    values.forEach((key, held) ->
+        action.accept(new StoreImage.StoredValue(key, held.value(), held.version())));
   }
 
   Optional<String> read(String key) {

@@ -20,11 +20,10 @@ final class StateHash {
     hash.add(slot);
     command
         .id()
-        .ifPresent(
-            id -> {
-              hash.add(id.client());
-              hash.add(id.number());
-            });
+        .ifPresent(id -> {
+          hash.add(id.client());
+          hash.add(id.number());
+        });
     hash.add(command.op());
     hash.add(command.op(), outcome);
     return hash.state;

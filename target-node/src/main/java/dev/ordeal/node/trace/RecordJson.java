@@ -184,11 +184,10 @@ final class RecordJson {
       apply
           .command()
           .id()
-          .ifPresent(
-              id -> {
-                json.put("client", id.client());
-                json.put("request", id.number());
-              });
+          .ifPresent(id -> {
+            json.put("client", id.client());
+            json.put("request", id.number());
+          });
     }
   }
 

@@ -35,10 +35,8 @@ final class StoreImageCodec {
   static StoreImage.Part read(BytesReader in) throws MalformedException {
     boolean hasVersions = in.skip(VERSIONS);
     return new StoreImage.Part(
-        in.list(
-            from ->
-                new StoreImage.StoredValue(
-                    from.text(), from.text(), hasVersions ? from.number() : 0)),
+        in.list(from ->
+            new StoreImage.StoredValue(from.text(), from.text(), hasVersions ? from.number() : 0)),
         in.list(
             from -> new StoreImage.StoredReply(from.text(), from.i64(), OutcomeCodec.read(from))),
         hasVersions);

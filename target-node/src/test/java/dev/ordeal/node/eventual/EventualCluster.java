@@ -139,11 +139,10 @@ final class EventualCluster {
   /** Returns the highest stamp that a client got for a write or deletion of the key. */
   Optional<Stamp> greatestAcknowledged(String key) {
     return answers.entrySet().stream()
-        .filter(
-            each -> {
-              EventualRequest request = requests.get(each.getKey());
-              return request.key().equals(key) && !request.isRead();
-            })
+        .filter(each -> {
+          EventualRequest request = requests.get(each.getKey());
+          return request.key().equals(key) && !request.isRead();
+        })
         .flatMap(each -> ((EventualOutcome.Ok) each.getValue()).stamp().stream())
         .max(Stamp::compareTo);
   }

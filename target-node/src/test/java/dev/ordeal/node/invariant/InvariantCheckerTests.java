@@ -315,12 +315,11 @@ class InvariantCheckerTests {
     descriptions.put(
         new Message.Accepted(0, FIRST, 1),
         "n3 acknowledged slot 1 of group p0 at ballot 1.n1, but its disk holds nothing there");
-    descriptions.forEach(
-        (message, description) -> {
-          checker = new InvariantChecker(3);
-          release(3, message);
-          expectViolation(ProtocolInvariant.I08, description);
-        });
+    descriptions.forEach((message, description) -> {
+      checker = new InvariantChecker(3);
+      release(3, message);
+      expectViolation(ProtocolInvariant.I08, description);
+    });
   }
 
   @Test

@@ -60,30 +60,28 @@ class AcceptorTests {
   @Test
   void refuses_every_accept_below_the_promise_and_changes_nothing() {
     for (Ballot open : List.of(OLD, PROMISED)) {
-      forEachAccept(
-          accept -> {
-            if (accept.ballot().isBelow(PROMISED)) {
-              GroupFixture fixture = fixture(open).receive("n2", accept);
+      forEachAccept(accept -> {
+        if (accept.ballot().isBelow(PROMISED)) {
+          GroupFixture fixture = fixture(open).receive("n2", accept);
 
-              assertThat(fixture.outputs())
-                  .as("%s", accept)
-                  .containsExactly(
-                      new Output.Send("n2", new Message.Nack(0, accept.ballot(), PROMISED), 0));
-              assertThat(fixture.promised()).isEqualTo(PROMISED);
-            }
-          });
+          assertThat(fixture.outputs())
+              .as("%s", accept)
+              .containsExactly(
+                  new Output.Send("n2", new Message.Nack(0, accept.ballot(), PROMISED), 0));
+          assertThat(fixture.promised()).isEqualTo(PROMISED);
+        }
+      });
     }
   }
 
   @Test
   void accepts_an_entry_unless_a_slot_below_has_another_ballot() {
     for (Ballot open : List.of(OLD, PROMISED)) {
-      forEachAccept(
-          accept -> {
-            if (!accept.ballot().isBelow(PROMISED)) {
-              checkNotRefused(open, accept);
-            }
-          });
+      forEachAccept(accept -> {
+        if (!accept.ballot().isBelow(PROMISED)) {
+          checkNotRefused(open, accept);
+        }
+      });
     }
   }
 

@@ -78,10 +78,9 @@ class EpochTests {
     assertThat(led.epoch()).isEqualTo(2);
     n1.receive("n2", new Message.Promise(0, led, 2, List.of(), 1));
     assertThat(n1.persistedRecords())
-        .noneMatch(
-            each ->
-                each instanceof LogRecord.Accepted accepted
-                    && accepted.entry() instanceof Entry.Configure);
+        .noneMatch(each ->
+            each instanceof LogRecord.Accepted accepted
+                && accepted.entry() instanceof Entry.Configure);
   }
 
   /** n1 has lost its disk. It may have led a ballot of epoch 2 before, and prepare it again. */

@@ -83,11 +83,10 @@ class SpreadLeadersTests {
     cluster.runSeconds(2);
     assertThat(calls)
         .as(when)
-        .allSatisfy(
-            call -> {
-              assertThat(cluster.outcome(call)).isInstanceOf(Outcome.Ok.class);
-              // An election would take longer.
-              assertThat(cluster.millisToAnswer(call)).isLessThan(200);
-            });
+        .allSatisfy(call -> {
+          assertThat(cluster.outcome(call)).isInstanceOf(Outcome.Ok.class);
+          // An election would take longer.
+          assertThat(cluster.millisToAnswer(call)).isLessThan(200);
+        });
   }
 }

@@ -45,13 +45,12 @@ class CoreLoopTests {
   void point_2_time_is_sampled_after_the_input_left_the_queue() {
     List<Long> times = new ArrayList<>();
     CoreLoop loop =
-        loop(
-            (input, now) -> {
-              times.add(now);
-              // Simulates a long step, while the next input waits.
-              clock.addAndGet(500);
-              return wakeAt(LATER);
-            });
+        loop((input, now) -> {
+          times.add(now);
+          // Simulates a long step, while the next input waits.
+          clock.addAndGet(500);
+          return wakeAt(LATER);
+        });
     loop.submit(new Input.Durable(1));
     loop.submit(new Input.Durable(2));
 
@@ -64,20 +63,19 @@ class CoreLoopTests {
   @Test
   void points_3_and_4_persists_keep_their_order_and_sends_wait_for_their_ticket() {
     CoreLoop loop =
-        loop(
-            (input, now) -> {
-              if (input instanceof Input.Submit) {
-                return List.of(
-                    new Output.Persist(1, List.of()),
-                    new Output.Send("n2", MESSAGE, 1),
-                    new Output.Send("n3", MESSAGE, 0),
-                    new Output.Persist(2, List.of()),
-                    answer(7, 2),
-                    new Output.Send("n4", MESSAGE, 1),
-                    new Output.WakeAt(LATER));
-              }
-              return wakeAt(LATER);
-            });
+        loop((input, now) -> {
+          if (input instanceof Input.Submit) {
+            return List.of(
+                new Output.Persist(1, List.of()),
+                new Output.Send("n2", MESSAGE, 1),
+                new Output.Send("n3", MESSAGE, 0),
+                new Output.Persist(2, List.of()),
+                answer(7, 2),
+                new Output.Send("n4", MESSAGE, 1),
+                new Output.WakeAt(LATER));
+          }
+          return wakeAt(LATER);
+        });
 
     loop.submit(call());
     loop.submit(new Input.Durable(1));
@@ -101,11 +99,10 @@ class CoreLoopTests {
   @Test
   void point_4_an_output_for_a_ticket_that_is_durable_already_leaves_at_once() {
     CoreLoop loop =
-        loop(
-            (input, now) ->
-                input instanceof Input.Submit
-                    ? List.of(new Output.Send("n2", MESSAGE, 3), new Output.WakeAt(LATER))
-                    : wakeAt(LATER));
+        loop((input, now) ->
+            input instanceof Input.Submit
+                ? List.of(new Output.Send("n2", MESSAGE, 3), new Output.WakeAt(LATER))
+                : wakeAt(LATER));
 
     loop.submit(new Input.Durable(3));
     loop.submit(call());
@@ -118,14 +115,13 @@ class CoreLoopTests {
   void point_7_ticks_come_on_time_under_load() {
     AtomicLong wake = new AtomicLong();
     CoreLoop loop =
-        loop(
-            (input, now) -> {
-              clock.addAndGet(10);
-              if (input.kind() == Input.Kind.TICK) {
-                wake.set(now + 15);
-              }
-              return wakeAt(wake.get());
-            });
+        loop((input, now) -> {
+          clock.addAndGet(10);
+          if (input.kind() == Input.Kind.TICK) {
+            wake.set(now + 15);
+          }
+          return wakeAt(wake.get());
+        });
     for (int i = 1; i <= 6; i++) {
       loop.submit(new Input.Durable(i));
     }
@@ -139,10 +135,9 @@ class CoreLoopTests {
   @Test
   void a_failing_core_is_reported_and_steps_no_more() {
     CoreLoop loop =
-        loop(
-            (input, now) -> {
-              throw new IllegalStateException("bug");
-            });
+        loop((input, now) -> {
+          throw new IllegalStateException("bug");
+        });
     loop.submit(new Input.Durable(1));
 
     run(loop);
@@ -210,10 +205,9 @@ class CoreLoopTests {
   @Test
   void no_thread_steps_a_core_that_has_failed() {
     CoreLoop loop =
-        loop(
-            (input, now) -> {
-              throw new IllegalStateException("bug");
-            });
+        loop((input, now) -> {
+          throw new IllegalStateException("bug");
+        });
     loop.work();
 
     loop.submit(call());

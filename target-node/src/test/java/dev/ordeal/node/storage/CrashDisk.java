@@ -40,18 +40,16 @@ public final class CrashDisk implements Disk {
   /** A random image that a power loss at this moment may leave. */
   public CrashDisk crash(SplittableRandom random) {
     CrashDisk image = new CrashDisk();
-    files.forEach(
-        (name, content) -> {
-          if (content.nameForced || random.nextBoolean()) {
-            image.put(name, lose(content, random));
-          }
-        });
-    deleted.forEach(
-        (name, content) -> {
-          if (random.nextBoolean()) {
-            image.files.computeIfAbsent(name, n -> content(lose(content, random)));
-          }
-        });
+    files.forEach((name, content) -> {
+      if (content.nameForced || random.nextBoolean()) {
+        image.put(name, lose(content, random));
+      }
+    });
+    deleted.forEach((name, content) -> {
+      if (random.nextBoolean()) {
+        image.files.computeIfAbsent(name, n -> content(lose(content, random)));
+      }
+    });
     return image;
   }
 

@@ -143,13 +143,10 @@ final class RandomValues {
       case 6 ->
           new PeerMessage.Reply(
               number(),
-              optional(
-                  () ->
-                      random.nextBoolean()
-                          ? new EventualOutcome.Ok(
-                              optional(this::text), optional(this::stamp), text())
-                          : new EventualOutcome.Refused(
-                              one(EventualOutcome.Reason.values()), text())));
+              optional(() ->
+                  random.nextBoolean()
+                      ? new EventualOutcome.Ok(optional(this::text), optional(this::stamp), text())
+                      : new EventualOutcome.Refused(one(EventualOutcome.Reason.values()), text())));
       case 0 -> new PeerMessage.Push(list(this::version));
       case 1 -> new PeerMessage.Digest(list(random::nextLong));
       case 2 ->

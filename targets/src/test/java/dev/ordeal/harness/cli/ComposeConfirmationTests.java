@@ -29,24 +29,24 @@ class ComposeConfirmationTests {
         Files.writeString(
             store.resolve("more.yml"),
             """
-        services:
-          idle: {build: ., command: sleep 9999}
-          job: {build: ., command: sleep 1}
-        """);
+            services:
+              idle: {build: ., command: sleep 9999}
+              job: {build: ., command: sleep 1}
+            """);
     Path scenario =
         Files.writeString(
             store.resolve("stale.scenario"),
             """
-        target etcd reads="serializable" compose="%s,%s" client-services="etcd1,etcd2,etcd3" jobs="job"
-        workload register keys=1
-        nodes 4
-        until 10s
-            at 0.1s: n2 write k0 1
-            at 0.5s: power n4 for 0.5s
-            at 2s: partition n3 deaf to n1 n2; n1 deaf to n3; n2 deaf to n3 for 6s
-            at 7s: n2 write k0 2
-            at 8.001s: n3 read k0
-        """
+            target etcd reads="serializable" compose="%s,%s" client-services="etcd1,etcd2,etcd3" jobs="job"
+            workload register keys=1
+            nodes 4
+            until 10s
+                at 0.1s: n2 write k0 1
+                at 0.5s: power n4 for 0.5s
+                at 2s: partition n3 deaf to n1 n2; n1 deaf to n3; n2 deaf to n3 for 6s
+                at 7s: n2 write k0 2
+                at 8.001s: n3 read k0
+            """
                 .formatted(Path.of("../samples/compose/compose.yml").toRealPath(), more));
 
     int code =

@@ -91,7 +91,8 @@ class TargetDraftTests {
         """
         db: {image: postgres}, schema: {image: own}, e2e: {image: own},
         worker: {image: own, depends_on: {db: {}}},
-        web: {image: own, ports: [80], depends_on: {schema: {condition: service_completed_successfully}}}""";
+        web: {image: own, ports: [80], depends_on: {schema: {condition: service_completed_successfully}}}\
+        """;
 
     assertThat(draft(services).command("explore", folder, folder))
         .endsWith("--services db,worker,web");

@@ -265,14 +265,13 @@ public final class ClientThreads {
             () -> complete(slot, invocation, Completion.info(operation.value(), "time-out")));
     slot.client
         .invoke(operation)
-        .whenComplete(
-            (completion, failure) -> {
-              Completion outcome =
-                  failure == null
-                      ? completion
-                      : Completion.info(operation.value(), "client failed: " + failure);
-              scheduler.execute(() -> complete(slot, invocation, outcome));
-            });
+        .whenComplete((completion, failure) -> {
+          Completion outcome =
+              failure == null
+                  ? completion
+                  : Completion.info(operation.value(), "client failed: " + failure);
+          scheduler.execute(() -> complete(slot, invocation, outcome));
+        });
   }
 
   private void complete(Slot slot, long invocation, Completion completion) {

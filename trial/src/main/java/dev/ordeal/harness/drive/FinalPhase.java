@@ -83,11 +83,10 @@ public final class FinalPhase {
       // To heal only a core is to claim that a majority serves.
       if (heal.lost().isEmpty() || trial.liveness().assumesMajority(trial.target())) {
         new Recovery(trial, healed)
-            .await(
-                failure -> {
-                  failure.ifPresent(trial.stalls()::stoppedForGood);
-                  readAll(healed);
-                });
+            .await(failure -> {
+              failure.ifPresent(trial.stalls()::stoppedForGood);
+              readAll(healed);
+            });
         return;
       }
     }

@@ -149,9 +149,8 @@ public class LivenessFailure {
       why =
           programs
               .lastException(node)
-              .map(
-                  thrown ->
-                      ": " + thrown + (thrown.equals(lastWords) ? "" : LAST_WORDS + lastWords))
+              .map(thrown ->
+                  ": " + thrown + (thrown.equals(lastWords) ? "" : LAST_WORDS + lastWords))
               .orElse("");
     }
     Violation violation = new Violation(CANNOT_START, rule, node + " exited " + how + why);

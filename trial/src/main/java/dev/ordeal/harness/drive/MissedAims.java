@@ -18,15 +18,13 @@ final class MissedAims {
   /** Looks at a fault that is about to choose its victims. */
   void accept(Fault fault, FaultContext context) {
     variant(fault)
-        .ifPresent(
-            variant ->
-                reason(variant, context)
-                    .ifPresent(
-                        why ->
-                            counts.merge(
-                                fault.family() + ":" + variant + " missed its aim: " + why,
-                                1,
-                                Integer::sum)));
+        .ifPresent(variant ->
+            reason(variant, context)
+                .ifPresent(why ->
+                    counts.merge(
+                        fault.family() + ":" + variant + " missed its aim: " + why,
+                        1,
+                        Integer::sum)));
   }
 
   /** Empty if the seed chooses among several, since any victim is then right. */
@@ -62,9 +60,8 @@ final class MissedAims {
 
   List<String> remarks() {
     return counts.entrySet().stream()
-        .map(
-            each ->
-                each.getKey() + (each.getValue() == 1 ? "" : " (" + each.getValue() + " times)"))
+        .map(each ->
+            each.getKey() + (each.getValue() == 1 ? "" : " (" + each.getValue() + " times)"))
         .toList();
   }
 }

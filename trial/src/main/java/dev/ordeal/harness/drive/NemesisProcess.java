@@ -275,10 +275,8 @@ public final class NemesisProcess {
     if (unobserved.remove(number)) {
       injection
           .effectSoFar()
-          .or(
-              () ->
-                  simulated.flatMap(
-                      machines -> machines.effectSoFar(injection, Victims.of(injection))))
+          .or(() ->
+              simulated.flatMap(machines -> machines.effectSoFar(injection, Victims.of(injection))))
           .filter(seen -> seen.status() == Evidence.Status.INSTALLED)
           .ifPresent(seen -> value.put("effect", masked(seen).toJson()));
     }
@@ -324,9 +322,8 @@ public final class NemesisProcess {
   /** Evidence may quote a node's log or command. */
   private static Evidence masked(Evidence evidence) {
     Map<String, Evidence.Effect> effects = new LinkedHashMap<>(evidence.effects());
-    effects.replaceAll(
-        (node, effect) ->
-            new Evidence.Effect(effect.status(), Secrets.masked(String.valueOf(effect.seen()))));
+    effects.replaceAll((node, effect) ->
+        new Evidence.Effect(effect.status(), Secrets.masked(String.valueOf(effect.seen()))));
     return new Evidence(effects);
   }
 
@@ -345,17 +342,13 @@ public final class NemesisProcess {
         scheduler.schedule(
             scheduler.now() + limitNanos,
             () ->
-                once.accept(
-                    () ->
-                        listener.accept(
-                            null, "no answer within " + limitNanos / 1_000_000_000L + " s")));
-    stage.whenComplete(
-        (value, failure) ->
-            scheduler.execute(
-                () -> {
-                  limit.cancel();
-                  once.accept(
-                      () -> listener.accept(value, failure == null ? null : failure.toString()));
-                }));
+                once.accept(() ->
+                    listener.accept(
+                        null, "no answer within " + limitNanos / 1_000_000_000L + " s")));
+    stage.whenComplete((value, failure) ->
+        scheduler.execute(() -> {
+          limit.cancel();
+          once.accept(() -> listener.accept(value, failure == null ? null : failure.toString()));
+        }));
   }
 }

@@ -34,21 +34,19 @@ public record Readiness(Scheduler scheduler, Deployment deployment, BooleanSuppl
       Consumer<Map<String, String>> late) {
     deployment
         .unready(nodes)
-        .thenAccept(
-            unready ->
-                scheduler.execute(
-                    () -> {
-                      if (over.getAsBoolean()) {
-                        return;
-                      }
-                      if (unready.isEmpty()) {
-                        ready.run();
-                      } else if (givesUp.test(unready)) {
-                        late.accept(unready);
-                      } else {
-                        scheduler.schedule(
-                            scheduler.now() + POLL_NANOS, () -> await(nodes, givesUp, ready, late));
-                      }
-                    }));
+        .thenAccept(unready ->
+            scheduler.execute(() -> {
+              if (over.getAsBoolean()) {
+                return;
+              }
+              if (unready.isEmpty()) {
+                ready.run();
+              } else if (givesUp.test(unready)) {
+                late.accept(unready);
+              } else {
+                scheduler.schedule(
+                    scheduler.now() + POLL_NANOS, () -> await(nodes, givesUp, ready, late));
+              }
+            }));
   }
 }

@@ -196,16 +196,13 @@ final class ReplicaCheck {
   }
 
   private void compare() {
-    copies.pass(
-        () -> {
-          if (copies.undecided().isPresent()
-              && copies.difference().isEmpty()
-              && ++passes < PASSES) {
-            after(BETWEEN_PASSES_NANOS, this::catchUp);
-          } else {
-            end(ofCopies());
-          }
-        });
+    copies.pass(() -> {
+      if (copies.undecided().isPresent() && copies.difference().isEmpty() && ++passes < PASSES) {
+        after(BETWEEN_PASSES_NANOS, this::catchUp);
+      } else {
+        end(ofCopies());
+      }
+    });
   }
 
   /**

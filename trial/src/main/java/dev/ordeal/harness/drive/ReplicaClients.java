@@ -43,16 +43,14 @@ final class ReplicaClients {
         .thenAccept(first::complete);
     first
         .minimalCompletionStage()
-        .thenAccept(
-            completion ->
-                scheduler.execute(
-                    () -> {
-                      timer.cancel();
-                      if (completion.type() != EventType.OK) {
-                        open.remove(node).close();
-                      }
-                      answered.accept(completion);
-                    }));
+        .thenAccept(completion ->
+            scheduler.execute(() -> {
+              timer.cancel();
+              if (completion.type() != EventType.OK) {
+                open.remove(node).close();
+              }
+              answered.accept(completion);
+            }));
   }
 
   /** Closes the clients. A later request opens a new one. */

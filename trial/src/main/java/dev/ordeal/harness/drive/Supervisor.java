@@ -35,11 +35,10 @@ public final class Supervisor {
         .filter(
             node -> staysDown(node) || restarts.getOrDefault(node, 0) >= LivenessFailure.RESTARTS)
         .findFirst()
-        .map(
-            node ->
-                staysDown(node)
-                    ? LivenessFailure.staysDown(node, deployment)
-                    : LivenessFailure.cannotStart(node, deployment));
+        .map(node ->
+            staysDown(node)
+                ? LivenessFailure.staysDown(node, deployment)
+                : LivenessFailure.cannotStart(node, deployment));
   }
 
   private boolean staysDown(String node) {

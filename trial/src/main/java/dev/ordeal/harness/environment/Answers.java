@@ -12,11 +12,10 @@ public final class Answers {
   public static <T> CompletableFuture<Map<String, T>> all(
       Map<String, CompletableFuture<T>> pending) {
     return CompletableFuture.allOf(pending.values().toArray(CompletableFuture[]::new))
-        .thenApply(
-            done -> {
-              Map<String, T> answers = new LinkedHashMap<>();
-              pending.forEach((node, answer) -> answers.put(node, answer.join()));
-              return answers;
-            });
+        .thenApply(done -> {
+          Map<String, T> answers = new LinkedHashMap<>();
+          pending.forEach((node, answer) -> answers.put(node, answer.join()));
+          return answers;
+        });
   }
 }

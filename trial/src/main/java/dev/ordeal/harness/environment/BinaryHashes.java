@@ -71,10 +71,8 @@ public final class BinaryHashes {
     Set<String> names =
         before.keySet().stream().map(BinaryHashes::withoutVersion).collect(Collectors.toSet());
     return read(now).entrySet().stream()
-        .filter(
-            each ->
-                names.contains(withoutVersion(each.getKey()))
-                    && !before.containsValue(each.getValue()))
+        .filter(each ->
+            names.contains(withoutVersion(each.getKey())) && !before.containsValue(each.getValue()))
         .map(Map.Entry::getKey)
         .toList();
   }

@@ -99,16 +99,15 @@ public final class ClusterActions {
 
   private static Request task(String name) {
     return (target, view) ->
-        Probe.ask(
-            () -> {
-              TargetAbilities.of(target).maintenance().stream()
-                  .filter(task -> task.name().equals(name))
-                  .findFirst()
-                  .orElseThrow()
-                  .work()
-                  .run(view);
-              return true;
-            });
+        Probe.ask(() -> {
+          TargetAbilities.of(target).maintenance().stream()
+              .filter(task -> task.name().equals(name))
+              .findFirst()
+              .orElseThrow()
+              .work()
+              .run(view);
+          return true;
+        });
   }
 
   private CompletionStage<Evidence> changeMembers(OperatorAction action) {
@@ -128,13 +127,12 @@ public final class ClusterActions {
     // A node that is to leave may lead.
     return new InTurn(adds ? others : nodes.names())
         .from(0)
-        .thenApply(
-            seen -> {
-              if (!adds && seen.status() == Status.INSTALLED) {
-                removed.add(action.node());
-              }
-              return new Evidence(Map.of(action.node(), seen));
-            });
+        .thenApply(seen -> {
+          if (!adds && seen.status() == Status.INSTALLED) {
+            removed.add(action.node());
+          }
+          return new Evidence(Map.of(action.node(), seen));
+        });
   }
 
   private Request latestMembers() {
@@ -168,13 +166,12 @@ public final class ClusterActions {
       String node = asked.get(index);
       // A late try asks for the latest members, or it would undo a later removal.
       return ask(node, scheduler.now() < began + SECOND ? first : latestMembers())
-          .thenCompose(
-              seen -> {
-                answers.put(node, seen.seen());
-                return seen.status() == Status.INSTALLED
-                    ? CompletableFuture.completedFuture(seen)
-                    : from(index + 1);
-              });
+          .thenCompose(seen -> {
+            answers.put(node, seen.seen());
+            return seen.status() == Status.INSTALLED
+                ? CompletableFuture.completedFuture(seen)
+                : from(index + 1);
+          });
     }
   }
 
@@ -191,18 +188,14 @@ public final class ClusterActions {
                     Status.UNOBSERVED, node + " gave no answer within " + ANSWER_SECONDS + " s")));
     nodes
         .ask(node, request)
-        .thenApply(
-            done ->
-                done
-                    ? new Effect(Status.INSTALLED, node + " has done it")
-                    : new Effect(Status.REFUSED, node + " refuses"))
-        .exceptionally(
-            failure ->
-                new Effect(
-                    Status.UNOBSERVED,
-                    node
-                        + ": "
-                        + String.valueOf(failure.getCause()).replaceAll("\\s+", " ").strip()))
+        .thenApply(done ->
+            done
+                ? new Effect(Status.INSTALLED, node + " has done it")
+                : new Effect(Status.REFUSED, node + " refuses"))
+        .exceptionally(failure ->
+            new Effect(
+                Status.UNOBSERVED,
+                node + ": " + String.valueOf(failure.getCause()).replaceAll("\\s+", " ").strip()))
         .thenAccept(effect -> scheduler.execute(() -> seen.complete(effect)));
     return seen;
   }

@@ -92,11 +92,10 @@ public final class ErrorLines {
         log,
         part ->
             part.stream()
-                .filter(
-                    each ->
-                        each.text().length() <= LONGEST
-                            && !isError(each.text())
-                            && !FRAME.matcher(each.text().strip()).find())
+                .filter(each ->
+                    each.text().length() <= LONGEST
+                        && !isError(each.text())
+                        && !FRAME.matcher(each.text().strip()).find())
                 .toList(),
         /* withTracebacks= */ false);
   }
@@ -124,11 +123,8 @@ public final class ErrorLines {
   private static List<Containers.LogEntry> plainErrors(List<Containers.LogEntry> log) {
     return log.stream()
         .filter(each -> isError(each.text()))
-        .flatMap(
-            each ->
-                quoted(each.text())
-                    .map(text -> new Containers.LogEntry(each.nanos(), text))
-                    .stream())
+        .flatMap(each ->
+            quoted(each.text()).map(text -> new Containers.LogEntry(each.nanos(), text)).stream())
         .toList();
   }
 
@@ -179,11 +175,10 @@ public final class ErrorLines {
   public static Optional<String> lastWords(List<String> output) {
     List<String> lines = output.stream().filter(line -> !line.isBlank()).toList();
     return finalException(output)
-        .or(
-            () ->
-                lines.stream()
-                    .filter(JAVA_FRAME.asMatchPredicate().negate())
-                    .reduce((earlier, later) -> later))
+        .or(() ->
+            lines.stream()
+                .filter(JAVA_FRAME.asMatchPredicate().negate())
+                .reduce((earlier, later) -> later))
         .or(() -> lines.stream().findFirst())
         .map(String::strip);
   }

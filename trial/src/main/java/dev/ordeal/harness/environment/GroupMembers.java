@@ -26,13 +26,12 @@ public final class GroupMembers {
       report.forEach(
           (group, led) -> byGroup.computeIfAbsent(group, absent -> new TreeSet<>()).addAll(led));
     }
-    byGroup.forEach(
-        (group, led) -> {
-          members.addAll(led);
-          if (led.isEmpty()) {
-            unknown.add(group);
-          }
-        });
+    byGroup.forEach((group, led) -> {
+      members.addAll(led);
+      if (led.isEmpty()) {
+        unknown.add(group);
+      }
+    });
     if (byGroup.isEmpty()) {
       unknown.add("any group");
     }

@@ -24,35 +24,31 @@ public final class Leaders {
     Map<String, Map<String, Integer>> votes = new TreeMap<>();
     answers
         .values()
-        .forEach(
-            belief ->
-                belief.forEach(
-                    (group, leader) -> {
-                      if (living.contains(leader)) {
-                        votes
-                            .computeIfAbsent(group, unused -> new TreeMap<>())
-                            .merge(leader, 1, Integer::sum);
-                      }
-                    }));
+        .forEach(belief ->
+            belief.forEach((group, leader) -> {
+              if (living.contains(leader)) {
+                votes
+                    .computeIfAbsent(group, unused -> new TreeMap<>())
+                    .merge(leader, 1, Integer::sum);
+              }
+            }));
     Map<String, String> leaders = new TreeMap<>();
-    votes.forEach(
-        (group, counts) -> {
-          int most = counts.values().stream().max(Integer::compare).orElseThrow();
-          TreeSet<String> named =
-              counts.keySet().stream()
-                  .filter(leader -> counts.get(leader) == most)
-                  .collect(Collectors.toCollection(TreeSet::new));
-          List<String> sure =
-              named.stream()
-                  .filter(
-                      leader -> leader.equals(answers.getOrDefault(leader, Map.of()).get(group)))
-                  .toList();
-          if (named.size() == 1) {
-            leaders.put(group, named.first());
-          } else if (sure.size() == 1) {
-            leaders.put(group, sure.get(0));
-          }
-        });
+    votes.forEach((group, counts) -> {
+      int most = counts.values().stream().max(Integer::compare).orElseThrow();
+      TreeSet<String> named =
+          counts.keySet().stream()
+              .filter(leader -> counts.get(leader) == most)
+              .collect(Collectors.toCollection(TreeSet::new));
+      List<String> sure =
+          named.stream()
+              .filter(leader -> leader.equals(answers.getOrDefault(leader, Map.of()).get(group)))
+              .toList();
+      if (named.size() == 1) {
+        leaders.put(group, named.first());
+      } else if (sure.size() == 1) {
+        leaders.put(group, sure.get(0));
+      }
+    });
     return leaders;
   }
 }

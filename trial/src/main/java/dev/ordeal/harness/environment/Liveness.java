@@ -126,9 +126,8 @@ public record Liveness(Settings settings) {
         target.messageProgram().isEmpty()
             && (!abilities.has(ServicesTarget.class) || abilities.nodesOfRoles().size() == 1)
             && abilities.roles().stream()
-                .allMatch(
-                    role ->
-                        role.nodes() == 1 || TargetAbilities.of(role.target()).promisesMajority());
+                .allMatch(role ->
+                    role.nodes() == 1 || TargetAbilities.of(role.target()).promisesMajority());
     return abilities
         .survives()
         .or(() -> mayUseMajorities ? Optional.empty() : Optional.of(Survives.NOTHING));

@@ -55,10 +55,9 @@ public final class NodeLaunch {
     return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
         .filter(cause -> cause.getClass().getSimpleName().equals("ArtifactNotFoundException"))
         .findAny()
-        .map(
-            cause ->
-                EnvironmentException.refusal(
-                    "check the version of target " + target.name() + ": " + failure.getMessage(),
-                    failure));
+        .map(cause ->
+            EnvironmentException.refusal(
+                "check the version of target " + target.name() + ": " + failure.getMessage(),
+                failure));
   }
 }

@@ -28,10 +28,9 @@ public final class TimedLog {
         .lines()
         .map(LINE::matcher)
         .filter(Matcher::matches)
-        .map(
-            line ->
-                new LogEntry(
-                    Duration.between(zero, Instant.parse(line.group(1))).toNanos(), line.group(2)));
+        .map(line ->
+            new LogEntry(
+                Duration.between(zero, Instant.parse(line.group(1))).toNanos(), line.group(2)));
   }
 
   /**
@@ -48,11 +47,10 @@ public final class TimedLog {
                 .map(LogEntry::text)
                 .collect(Collectors.joining("\n")));
     return ErrorLines.cause(output.replaceAll("(?m)^" + TIME, ""))
-        .map(
-            likely ->
-                recent
-                    .filter(last -> !last.contains(likely) && !likely.contains(last))
-                    .map(last -> last + "; earlier: " + likely)
-                    .orElse(likely));
+        .map(likely ->
+            recent
+                .filter(last -> !last.contains(likely) && !likely.contains(last))
+                .map(last -> last + "; earlier: " + likely)
+                .orElse(likely));
   }
 }

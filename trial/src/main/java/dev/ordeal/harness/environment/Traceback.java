@@ -31,13 +31,12 @@ record Traceback(int from, int to, List<String> thrown, List<String> root) {
   Optional<String> quote() {
     Optional<String> cause = inOneLine(root);
     return inOneLine(thrown)
-        .map(
-            outer ->
-                outer
-                    + cause
-                        .filter(inner -> !outer.contains(inner.replaceFirst("^\\S+: ", "")))
-                        .map(", caused by "::concat)
-                        .orElse(""))
+        .map(outer ->
+            outer
+                + cause
+                    .filter(inner -> !outer.contains(inner.replaceFirst("^\\S+: ", "")))
+                    .map(", caused by "::concat)
+                    .orElse(""))
         .or(() -> cause);
   }
 

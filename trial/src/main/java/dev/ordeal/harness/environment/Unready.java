@@ -66,13 +66,11 @@ public final class Unready {
     Map<String, CompletableFuture<Optional<String>>> answers = new LinkedHashMap<>();
     nodes.forEach(node -> answers.put(node, ask.apply(node)));
     return Answers.all(answers)
-        .thenApply(
-            reasons -> {
-              Map<String, String> unready = new LinkedHashMap<>();
-              reasons.forEach(
-                  (node, answer) -> answer.ifPresent(reason -> unready.put(node, reason)));
-              return unready;
-            });
+        .thenApply(reasons -> {
+          Map<String, String> unready = new LinkedHashMap<>();
+          reasons.forEach((node, answer) -> answer.ifPresent(reason -> unready.put(node, reason)));
+          return unready;
+        });
   }
 
   /** Describes such nodes in one line: {@code n1 n2: no leader; n3: connection refused}. */

@@ -94,11 +94,10 @@ public final class Corpus {
   /** Returns the next trial: alternately a fresh seed and a mutation, if one is waiting. */
   public synchronized SeedPath next() {
     return nextEarlier()
-        .orElseGet(
-            () ->
-                handedOut++ % 2 != 0 || promising.isEmpty()
-                    ? fresh(SeedPath.Kind.TIMED)
-                    : promising.removeLast());
+        .orElseGet(() ->
+            handedOut++ % 2 != 0 || promising.isEmpty()
+                ? fresh(SeedPath.Kind.TIMED)
+                : promising.removeLast());
   }
 
   synchronized SeedPath fresh(SeedPath.Kind kind) {

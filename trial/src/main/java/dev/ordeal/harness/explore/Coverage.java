@@ -86,11 +86,10 @@ public record Coverage(
       return Stream.concat(reasons.stream(), Stream.of(new Reason(kind, words, path, 1))).toList();
     }
     return reasons.stream()
-        .map(
-            each ->
-                each.covers(words)
-                    ? new Reason(each.kind, each.words, each.first, each.trials + 1)
-                    : each)
+        .map(each ->
+            each.covers(words)
+                ? new Reason(each.kind, each.words, each.first, each.trials + 1)
+                : each)
         .toList();
   }
 }

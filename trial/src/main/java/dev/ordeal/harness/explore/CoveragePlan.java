@@ -243,11 +243,8 @@ public final class CoveragePlan {
     double weight =
         trial.items.stream()
             .filter(item -> !isTried(item) && given.get(item) < 4)
-            .mapToDouble(
-                item ->
-                    item.sort().weight
-                        * (isOwn.test(item) ? 1 : 0.3)
-                        / Math.pow(4, given.get(item)))
+            .mapToDouble(item ->
+                item.sort().weight * (isOwn.test(item) ? 1 : 0.3) / Math.pow(4, given.get(item)))
             .sum();
     double length =
         trial.path.walks()

@@ -138,15 +138,14 @@ final class EventPlan {
     for (Known entry : known.values()) {
       boolean repeatsFailure = isAvoided.test(entry.event.kind());
       double ifUntried = struck.contains(entry.event.kind()) ? 1 : 30;
-      entry.pairs.forEach(
-          (way, pair) -> {
-            double worth =
-                entry.urgency()
-                    * (isTried.test(pair) ? 0.1 : ifUntried)
-                    * (isOwn.test(pair) ? 1 : 0.1)
-                    / (1 + entry.aimed.getOrDefault(way, 0) * chance(entry));
-            entry.worth.put(way, repeatsFailure ? -1_000 : worth);
-          });
+      entry.pairs.forEach((way, pair) -> {
+        double worth =
+            entry.urgency()
+                * (isTried.test(pair) ? 0.1 : ifUntried)
+                * (isOwn.test(pair) ? 1 : 0.1)
+                / (1 + entry.aimed.getOrDefault(way, 0) * chance(entry));
+        entry.worth.put(way, repeatsFailure ? -1_000 : worth);
+      });
     }
   }
 

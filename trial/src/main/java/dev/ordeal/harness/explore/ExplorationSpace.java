@@ -397,11 +397,10 @@ public record ExplorationSpace(
     return size(3) > 1 || !isGeneral()
         ? faults.stream().filter(each -> !isAction(each)).toList()
         : faults.stream()
-            .filter(
-                each ->
-                    known.parse(each, RoleTarget.aims(target)).stream()
-                        .noneMatch(
-                            fault -> fault instanceof PartitionFault || fault instanceof LinkFault))
+            .filter(each ->
+                known.parse(each, RoleTarget.aims(target)).stream()
+                    .noneMatch(
+                        fault -> fault instanceof PartitionFault || fault instanceof LinkFault))
             .toList();
   }
 
@@ -409,11 +408,8 @@ public record ExplorationSpace(
   public List<String> walkFaults() {
     List<String> usable =
         WalkText.FAULTS.stream()
-            .filter(
-                each ->
-                    faults.contains(each)
-                        || faults.contains(each.split(":", -1)[0])
-                        || isImplied(each))
+            .filter(each ->
+                faults.contains(each) || faults.contains(each.split(":", -1)[0]) || isImplied(each))
             .filter(each -> size(3) > 1 || !List.of("partition", "delay").contains(each))
             .toList();
     Stream<String> named =

@@ -515,15 +515,14 @@ public final class Explorer {
     trialListener.ended(path, outcome);
     outcome
         .run()
-        .ifPresent(
-            run -> {
-              if (!learned.remove(path)) {
-                strategy.learn(path, run);
-              }
-              events += run.trace().events();
-              simulatedNanos += run.endedAtNanos();
-              coverage = coverage.with(path, outcome.plan(), run);
-            });
+        .ifPresent(run -> {
+          if (!learned.remove(path)) {
+            strategy.learn(path, run);
+          }
+          events += run.trace().events();
+          simulatedNanos += run.endedAtNanos();
+          coverage = coverage.with(path, outcome.plan(), run);
+        });
 
     if (outcome.failure().isPresent()) {
       failed++;

@@ -136,9 +136,8 @@ public final class FailureStore {
     }
     undone.forEach(each -> options.append(" --set ").append(each.setting()));
     Optional.ofNullable(plan.environment().settings().get(WorldSettings.STEPS))
-        .filter(
-            steps ->
-                !steps.equals(path.plan(space).environment().settings().get(WorldSettings.STEPS)))
+        .filter(steps ->
+            !steps.equals(path.plan(space).environment().settings().get(WorldSettings.STEPS)))
         .ifPresent(steps -> options.append(" --set steps=").append(steps));
     return command(path, options.toString());
   }
@@ -352,10 +351,8 @@ public final class FailureStore {
             simulator,
             each -> {});
     shrunk.ifPresent(each -> write(finding.path(), each, SHRUNK));
-    return shrunk.map(
-        each ->
-            new Kept(
-                stored.get(finding.path()).run().path(), Optional.of(each.scenario()), shrunk));
+    return shrunk.map(each ->
+        new Kept(stored.get(finding.path()).run().path(), Optional.of(each.scenario()), shrunk));
   }
 
   private void write(SeedPath path, Shrinker.Shrunk shrunk, String state) {

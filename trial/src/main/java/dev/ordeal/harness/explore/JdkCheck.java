@@ -88,9 +88,8 @@ record JdkCheck(ShortcutCheck check, Strategy.Choice trial, SearchListener liste
       check.shortcuts().passedOnOwnJvms(trial.path(), listener);
     }
     own.failure()
-        .ifPresent(
-            failure ->
-                note("failed in a short run on the image's own JVM (" + failure.name() + ")"));
+        .ifPresent(failure ->
+            note("failed in a short run on the image's own JVM (" + failure.name() + ")"));
     return own.isValid() == isValid && own.failure().isEmpty();
   }
 

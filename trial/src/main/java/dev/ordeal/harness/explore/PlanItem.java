@@ -104,10 +104,9 @@ record PlanItem(Sort sort, String key, String words) {
     // A scenario does not keep the shape of a partition.
     return key.startsWith("partition:")
         ? steps.stream()
-            .anyMatch(
-                step ->
-                    step instanceof WalkStep.Inject any
-                        && key.startsWith(any.injection().family() + ":"))
+            .anyMatch(step ->
+                step instanceof WalkStep.Inject any
+                    && key.startsWith(any.injection().family() + ":"))
         : steps.stream()
             .flatMap(step -> step.fault().stream())
             .anyMatch(fault -> (fault + ":").startsWith(key + ":"));

@@ -83,10 +83,9 @@ public final class RecoveryStrategy implements Strategy {
   /** Returns the faults of a trial's plan, which refuses those of links if it has only one node. */
   private static List<String> faults(ExplorationSpace space) {
     return askedFaults(space).stream()
-        .filter(
-            each ->
-                space.size(1) > 1
-                    || !List.of(ServiceFault.CUT.fault(), ServiceFault.SLOW.fault()).contains(each))
+        .filter(each ->
+            space.size(1) > 1
+                || !List.of(ServiceFault.CUT.fault(), ServiceFault.SLOW.fault()).contains(each))
         .toList();
   }
 
@@ -102,16 +101,14 @@ public final class RecoveryStrategy implements Strategy {
         .map(ServiceFault::fault)
         .distinct()
         .filter(isPromised)
-        .filter(
-            each ->
-                space.judge() == Judge.TESTS
-                    || !List.of(ServiceFault.FIRST_START.fault(), ServiceFault.DAY.fault())
-                        .contains(each))
-        .filter(
-            each ->
-                space.isGeneral()
-                    || space.faults().contains(each)
-                    || space.faults().contains(each.split(":", -1)[0]))
+        .filter(each ->
+            space.judge() == Judge.TESTS
+                || !List.of(ServiceFault.FIRST_START.fault(), ServiceFault.DAY.fault())
+                    .contains(each))
+        .filter(each ->
+            space.isGeneral()
+                || space.faults().contains(each)
+                || space.faults().contains(each.split(":", -1)[0]))
         .toList();
   }
 
@@ -132,10 +129,9 @@ public final class RecoveryStrategy implements Strategy {
         && trials(space)
             .filter(all -> all.round(number(path)) == RecoveryTrials.Round.IDLE)
             .map(all -> all.cell(number(path)))
-            .filter(
-                cell ->
-                    cell.fault() == ServiceFault.OUTAGE
-                        && ImageJava.needs(space.target(), cell.service().name()))
+            .filter(cell ->
+                cell.fault() == ServiceFault.OUTAGE
+                    && ImageJava.needs(space.target(), cell.service().name()))
             .isPresent();
   }
 

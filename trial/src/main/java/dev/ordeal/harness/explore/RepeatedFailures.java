@@ -41,10 +41,8 @@ final class RepeatedFailures {
   /** Counts a trial, with the kinds of events at which it injected faults. */
   void add(Optional<Failure> failure, Set<PlanItem> items, List<String> events) {
     trials++;
-    failure.ifPresent(
-        each ->
-            failures.merge(
-                each.expectation(), new Shared(items, Set.copyOf(events), 1), Shared::and));
+    failure.ifPresent(each ->
+        failures.merge(each.expectation(), new Shared(items, Set.copyOf(events), 1), Shared::and));
   }
 
   private Stream<Shared> frequent() {
@@ -59,8 +57,7 @@ final class RepeatedFailures {
   /** Returns whether a trial has all that a failure needs which no event triggers. */
   boolean areLikelyWith(Set<PlanItem> items) {
     return frequent()
-        .anyMatch(
-            each ->
-                each.events.isEmpty() && !each.items.isEmpty() && items.containsAll(each.items));
+        .anyMatch(each ->
+            each.events.isEmpty() && !each.items.isEmpty() && items.containsAll(each.items));
   }
 }

@@ -192,11 +192,10 @@ public final class Shortcuts {
       // The probe has a far larger budget than a trial, so it stands in only for a long walk.
       Sample cheapest =
           probe
-              .filter(
-                  run ->
-                      kind == SeedPath.Kind.LONG
-                          && run.isValid()
-                          && run.used().containsAll(sample.used()))
+              .filter(run ->
+                  kind == SeedPath.Kind.LONG
+                      && run.isValid()
+                      && run.used().containsAll(sample.used()))
               .orElse(sample);
       sample
           .used()
@@ -233,15 +232,14 @@ public final class Shortcuts {
 
   private Optional<Sample> take(Optional<Sample> chosen) {
     Optional<Sample> taken = chosen.filter(any -> !isOutdated);
-    taken.ifPresent(
-        sample -> {
-          next = next.filter(any -> required.isPresent());
-          required = Optional.empty();
-          uncompared = 0;
-          compared.addAll(sample.used());
-          unchecked.keySet().removeAll(compared);
-          comparedMessages.or(messages(sample));
-        });
+    taken.ifPresent(sample -> {
+      next = next.filter(any -> required.isPresent());
+      required = Optional.empty();
+      uncompared = 0;
+      compared.addAll(sample.used());
+      unchecked.keySet().removeAll(compared);
+      comparedMessages.or(messages(sample));
+    });
     return taken;
   }
 

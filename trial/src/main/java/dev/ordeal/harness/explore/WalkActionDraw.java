@@ -39,14 +39,13 @@ record WalkActionDraw(Target target, List<String> faults) {
     OfferedActions offered = offered(maintained, nodes);
     Stream<String> drawn =
         offered.all().stream()
-            .filter(
-                kind ->
-                    switch (kind) {
-                      case ActionFault.UPGRADE -> true;
-                      case ActionFault.ROLLBACK -> rollsBack;
-                      case ActionFault.MEMBERS -> changesMembers;
-                      default -> maintains;
-                    });
+            .filter(kind ->
+                switch (kind) {
+                  case ActionFault.UPGRADE -> true;
+                  case ActionFault.ROLLBACK -> rollsBack;
+                  case ActionFault.MEMBERS -> changesMembers;
+                  default -> maintains;
+                });
     List<String> kinds =
         Stream.concat(drawn, offered.named(space.namedActions()).stream()).distinct().toList();
     return new WalkActionDraw(

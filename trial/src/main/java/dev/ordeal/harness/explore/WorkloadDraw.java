@@ -59,11 +59,10 @@ final class WorkloadDraw {
     if (lot >= LOTS - 4) {
       return Stream.<WorkloadPlan>of(new AppendTxnWorkload(), new RegisterTxnWorkload())
           .map(each -> each.with(each.settings().with(Map.of("keys", 1))))
-          .flatMap(
-              each ->
-                  TransactionalTarget.atPromisedLevel(target, each)
-                      .flatMap(promised -> offered(promised, target))
-                      .stream())
+          .flatMap(each ->
+              TransactionalTarget.atPromisedLevel(target, each)
+                  .flatMap(promised -> offered(promised, target))
+                  .stream())
           .findFirst();
     }
     // A single node has no replication to get wrong, only its storage.
@@ -72,10 +71,9 @@ final class WorkloadDraw {
 
   private static Optional<WorkloadPlan> offered(WorkloadPlan workload, Target target) {
     return Optional.of(workload)
-        .filter(
-            any ->
-                target.functions().containsAll(workload.draw(0).functions())
-                    && target.refusal(workload.name()).isEmpty());
+        .filter(any ->
+            target.functions().containsAll(workload.draw(0).functions())
+                && target.refusal(workload.name()).isEmpty());
   }
 
   private static Optional<WorkloadPlan> data(

@@ -25,16 +25,15 @@ public final class EnvFile {
       String value =
           VARIABLE
               .matcher(template(entry))
-              .replaceAll(
-                  use -> {
-                    String name = use.group(use.group(1) == null ? 2 : 1);
-                    String known =
-                        name == null
-                            ? "$"
-                            : exported.getOrDefault(name, variables.getOrDefault(name, ""));
-                    return Matcher.quoteReplacement(
-                        known.isEmpty() ? Objects.toString(use.group(3), "") : known);
-                  });
+              .replaceAll(use -> {
+                String name = use.group(use.group(1) == null ? 2 : 1);
+                String known =
+                    name == null
+                        ? "$"
+                        : exported.getOrDefault(name, variables.getOrDefault(name, ""));
+                return Matcher.quoteReplacement(
+                    known.isEmpty() ? Objects.toString(use.group(3), "") : known);
+              });
       variables.put(entry.group("name"), value);
     }
     return variables;
@@ -50,9 +49,8 @@ public final class EnvFile {
     }
     return ESCAPE
         .matcher(entry.group("quoted"))
-        .replaceAll(
-            escape ->
-                Matcher.quoteReplacement(
-                    escape.group().equals("\\$") ? "$$" : escape.group().translateEscapes()));
+        .replaceAll(escape ->
+            Matcher.quoteReplacement(
+                escape.group().equals("\\$") ? "$$" : escape.group().translateEscapes()));
   }
 }

@@ -67,11 +67,10 @@ public final class Value {
     if (old instanceof MappingNode mapping) {
       List<NodeTuple> entries =
           mapping.getValue().stream()
-              .map(
-                  each ->
-                      new NodeTuple(
-                          each.getKeyNode(),
-                          replaced(below(keys, each), each.getValueNode(), replacement)))
+              .map(each ->
+                  new NodeTuple(
+                      each.getKeyNode(),
+                      replaced(below(keys, each), each.getValueNode(), replacement)))
               .toList();
       return new MappingNode(
           old.getTag(),

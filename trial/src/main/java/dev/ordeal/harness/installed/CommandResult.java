@@ -27,11 +27,10 @@ public record CommandResult(String program, int exitCode, List<String> lines) {
     Process process = command.redirectErrorStream(true).start();
     process.getOutputStream().close();
     FutureTask<CommandResult> result =
-        new FutureTask<>(
-            () -> {
-              String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-              return new CommandResult(program, process.waitFor(), output.strip().lines().toList());
-            });
+        new FutureTask<>(() -> {
+          String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+          return new CommandResult(program, process.waitFor(), output.strip().lines().toList());
+        });
     Thread reader = new Thread(result, "ordeal-command");
     reader.setDaemon(true);
     reader.start();

@@ -44,10 +44,9 @@ public final class ProgramPath {
   /** Returns the first of the folders that has the program. */
   public static Optional<Path> folderOf(String program, List<Path> folders) {
     return folders.stream()
-        .filter(
-            folder ->
-                Files.isRegularFile(folder.resolve(program))
-                    && Files.isExecutable(folder.resolve(program)))
+        .filter(folder ->
+            Files.isRegularFile(folder.resolve(program))
+                && Files.isExecutable(folder.resolve(program)))
         .findFirst();
   }
 

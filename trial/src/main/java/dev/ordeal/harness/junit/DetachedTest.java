@@ -156,16 +156,15 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
     }
     return AnnotationSupport.findAnnotation(element, Disabled.class)
         .map(Disabled::value)
-        .or(
-            () ->
-                JunitFeatures.extensions(element)
-                    .filter(ExecutionCondition.class::isAssignableFrom)
-                    .filter(each -> !BeforeAllCallback.class.isAssignableFrom(each))
-                    .map(each -> (ExecutionCondition) ReflectionSupport.newInstance(each))
-                    .map(each -> each.evaluateExecutionCondition(context(element, engine)))
-                    .filter(ConditionEvaluationResult::isDisabled)
-                    .map(result -> result.getReason().orElse(""))
-                    .findFirst());
+        .or(() ->
+            JunitFeatures.extensions(element)
+                .filter(ExecutionCondition.class::isAssignableFrom)
+                .filter(each -> !BeforeAllCallback.class.isAssignableFrom(each))
+                .map(each -> (ExecutionCondition) ReflectionSupport.newInstance(each))
+                .map(each -> each.evaluateExecutionCondition(context(element, engine)))
+                .filter(ConditionEvaluationResult::isDisabled)
+                .map(result -> result.getReason().orElse(""))
+                .findFirst());
   }
 
   @Override

@@ -69,10 +69,9 @@ final class JunitFeatures {
    */
   static Optional<String> sourceInOwnClass(Method body) {
     return Stream.of(body.getAnnotations())
-        .filter(
-            each ->
-                !each.toString().contains("#")
-                    || each.toString().contains(body.getDeclaringClass().getName() + "#"))
+        .filter(each ->
+            !each.toString().contains("#")
+                || each.toString().contains(body.getDeclaringClass().getName() + "#"))
         .map(each -> each.annotationType().getSimpleName())
         .filter(name -> name.matches("(Method|Field)Sources?"))
         .findFirst();

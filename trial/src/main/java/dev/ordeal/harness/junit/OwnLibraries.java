@@ -40,14 +40,11 @@ final class OwnLibraries extends URLClassLoader {
   static List<String> replaced() {
     return ClassPath.ofThisProgram().files().stream()
         .map(each -> String.valueOf(each.getFileName()))
-        .filter(
-            jar ->
-                ARTIFACTS.stream()
-                    .map(each -> each.split(":", 3))
-                    .anyMatch(
-                        own ->
-                            jar.matches(own[1] + "-\\d.*")
-                                && !jar.equals(own[1] + "-" + own[2] + ".jar")))
+        .filter(jar ->
+            ARTIFACTS.stream()
+                .map(each -> each.split(":", 3))
+                .anyMatch(own ->
+                    jar.matches(own[1] + "-\\d.*") && !jar.equals(own[1] + "-" + own[2] + ".jar")))
         .toList();
   }
 

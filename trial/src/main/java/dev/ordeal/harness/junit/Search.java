@@ -361,10 +361,9 @@ public final class Search {
                 nemesis));
     space
         .actionRefusal()
-        .ifPresent(
-            why -> {
-              throw new IllegalArgumentException(why);
-            });
+        .ifPresent(why -> {
+          throw new IllegalArgumentException(why);
+        });
     try {
       new SimEnvironment().check(space.target());
     } catch (EnvironmentException e) {

@@ -33,33 +33,30 @@ record SharedState(List<Class<?>> classes, Method body) {
   Optional<String> refusal() {
     return shared()
         .filter(any -> isOrdered())
-        .map(
-            what ->
-                "%s cannot be simulated: the tests of its class run in an order and share %s, but a simulation runs each alone. Call the steps from one @SimulationTest, or remove the order if they do not depend on each other."
-                    .formatted(body.getName(), what));
+        .map(what ->
+            "%s cannot be simulated: the tests of its class run in an order and share %s, but a simulation runs each alone. Call the steps from one @SimulationTest, or remove the order if they do not depend on each other."
+                .formatted(body.getName(), what));
   }
 
   Optional<String> warning() {
     return shared()
         .or(() -> Optional.of("static state").filter(any -> isOrdered()))
-        .map(
-            what ->
-                "Under plain JUnit this test shares %s with other tests. Here it runs alone, and sees nothing that they leave behind."
-                    .formatted(what));
+        .map(what ->
+            "Under plain JUnit this test shares %s with other tests. Here it runs alone, and sees nothing that they leave behind."
+                .formatted(what));
   }
 
   private boolean isOrdered() {
     return hasOtherTests()
         && (AnnotationSupport.isAnnotated(body, Order.class)
             || classes.stream()
-                .anyMatch(
-                    type ->
-                        AnnotationSupport.findAnnotation(type, TestMethodOrder.class)
-                                .filter(order -> order.value() != MethodOrderer.Random.class)
-                                .isPresent()
-                            || AnnotationSupport.findAnnotation(type, TestClassOrder.class)
-                                .filter(order -> order.value() != ClassOrderer.Random.class)
-                                .isPresent()));
+                .anyMatch(type ->
+                    AnnotationSupport.findAnnotation(type, TestMethodOrder.class)
+                            .filter(order -> order.value() != MethodOrderer.Random.class)
+                            .isPresent()
+                        || AnnotationSupport.findAnnotation(type, TestClassOrder.class)
+                            .filter(order -> order.value() != ClassOrderer.Random.class)
+                            .isPresent()));
   }
 
   private boolean hasOtherTests() {
@@ -79,11 +76,10 @@ record SharedState(List<Class<?>> classes, Method body) {
     boolean hasOthers = hasOtherTests();
     List<String> fields =
         classes.stream()
-            .flatMap(
-                type ->
-                    ReflectionSupport.findFields(
-                        type, field -> outlivesTest(field, type), HierarchyTraversalMode.TOP_DOWN)
-                        .stream())
+            .flatMap(type ->
+                ReflectionSupport.findFields(
+                    type, field -> outlivesTest(field, type), HierarchyTraversalMode.TOP_DOWN)
+                    .stream())
             // Other subclasses share an inherited field.
             .filter(field -> hasOthers || !classes.contains(field.getDeclaringClass()))
             .map(Field::getName)

@@ -69,12 +69,11 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
       jacoco = Optional.empty();
     }
     jacoco
-        .flatMap(
-            agent ->
-                Heartbeat.during(
-                    "still in the run for JaCoCo",
-                    progress,
-                    () -> search.runWithoutFaults(simulator(test, List.of(agent)))))
+        .flatMap(agent ->
+            Heartbeat.during(
+                "still in the run for JaCoCo",
+                progress,
+                () -> search.runWithoutFaults(simulator(test, List.of(agent)))))
         .ifPresent(
             why -> System.out.println(run.trialName() + ": The run for JaCoCo failed: " + why));
     if (!outcome.passed()) {
@@ -97,14 +96,11 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(each -> each.matches("-javaagent:[^=]*jacoco[^=/]*(=.*)?"))
         .findFirst()
-        .map(
-            agent ->
-                agent
-                    + (agent.contains("=") ? "," : "=")
-                    + "append=true,exclclassloader=jdk.internal.*"
-                    + (agent.contains("includes=")
-                        ? ""
-                        : ",includes=" + test.organisation() + "*"));
+        .map(agent ->
+            agent
+                + (agent.contains("=") ? "," : "=")
+                + "append=true,exclclassloader=jdk.internal.*"
+                + (agent.contains("includes=") ? "" : ",includes=" + test.organisation() + "*"));
   }
 
   /** Returns one for each core, as far as each JVM can have two gibibytes. */
@@ -152,14 +148,12 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
             text -> text.matches("0(m?s)?") ? Duration.ZERO : Durations.parse(text)),
         setting(test, "races", "libraries", SimulationSearch::includesLibraries),
         test.getConfigurationParameter("ordeal.date")
-            .map(
-                day ->
-                    setting(
-                        test,
-                        "date",
-                        day,
-                        text ->
-                            ProgramWorld.DEFAULT.with(Map.of(StartDate.SETTING, text)).date())));
+            .map(day ->
+                setting(
+                    test,
+                    "date",
+                    day,
+                    text -> ProgramWorld.DEFAULT.with(Map.of(StartDate.SETTING, text)).date())));
   }
 
   static <T> T setting(

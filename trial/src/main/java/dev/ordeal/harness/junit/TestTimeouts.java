@@ -54,9 +54,8 @@ record TestTimeouts(List<Class<?>> classes, Method body) {
     Map<String, String> properties = new TreeMap<>();
     if (exist(test) && !takesWorld()) {
       properties.put(MODE, "enabled");
-      DEFAULTS.forEach(
-          key ->
-              test.getConfigurationParameter(key).ifPresent(value -> properties.put(key, value)));
+      DEFAULTS.forEach(key ->
+          test.getConfigurationParameter(key).ifPresent(value -> properties.put(key, value)));
     }
     return properties;
   }

@@ -54,20 +54,18 @@ public record FileTrial(
       trial =
           choice
               .value()
-              .checked(
-                  () ->
-                      TrialOptions.named(choice.option())
-                          .parse(before, choice.value().text(), registry));
+              .checked(() ->
+                  TrialOptions.named(choice.option())
+                      .parse(before, choice.value().text(), registry));
     }
     // The details may name a Compose file, at whose services a fault can aim.
     Trial detailed = details.apply(trial, registry);
     Trial whole = nemesis.checked(() -> detailed.nemesis(nemesis.text(), registry.faults()));
     TrialPlan plan = nemesis.checked(() -> more.apply(whole).plan());
     Trial.refusal(plan)
-        .ifPresent(
-            refusal -> {
-              throw nemesis.wrong(refusal);
-            });
+        .ifPresent(refusal -> {
+          throw nemesis.wrong(refusal);
+        });
     return plan;
   }
 

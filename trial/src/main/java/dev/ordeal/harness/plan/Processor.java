@@ -24,12 +24,11 @@ final class Processor {
       List<String> first = all.takeWhile(line -> !line.isBlank()).toList();
       List<String> flags = List.of(field(first, "flags").orElse("").split(" ", -1));
       return field(first, "model name")
-          .map(
-              model ->
-                  model
-                      + FEATURES.stream()
-                          .filter(flags::contains)
-                          .collect(Collectors.joining(" ", " (", ")")));
+          .map(model ->
+              model
+                  + FEATURES.stream()
+                      .filter(flags::contains)
+                      .collect(Collectors.joining(" ", " (", ")")));
     } catch (IOException | UncheckedIOException notLinux) {
       return Optional.empty();
     }

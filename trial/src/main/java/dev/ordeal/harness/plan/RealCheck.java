@@ -72,11 +72,10 @@ public final class RealCheck {
     }
     Optional<Path> script = startScript(run);
     if (script.isPresent() || StartsItsNodes.of(plan.target()).isPresent()) {
-      return script.map(
-          file ->
-              ADVICE
-                  + "this starts the node as a real process, without the other nodes: sh "
-                  + Shell.quoted(file.toString()));
+      return script.map(file ->
+          ADVICE
+              + "this starts the node as a real process, without the other nodes: sh "
+              + Shell.quoted(file.toString()));
     }
     return Optional.of(
         violations.isEmpty() && hasName(plan.target())
@@ -115,11 +114,10 @@ public final class RealCheck {
     Environment real = Registry.load().environment(environment);
     Trial there =
         ComposeTarget.of(plan.target())
-            .map(
-                compose ->
-                    plan.change()
-                        .target(compose.clients())
-                        .on(real.with(compose.options(compose.servingNodes()))))
+            .map(compose ->
+                plan.change()
+                    .target(compose.clients())
+                    .on(real.with(compose.options(compose.servingNodes()))))
             .orElseGet(() -> plan.change().on(real));
     return DECIDES
         + there

@@ -40,11 +40,10 @@ public record TrialDetails(Map<String, Value> options, Map<String, Value> settin
       if (option.kind() != TrialOption.Kind.IDENTITY) {
         fields
             .optional(option.name())
-            .ifPresent(
-                value -> {
-                  value.checked(() -> option.type().read(value.plain()));
-                  options.put(option.name(), value);
-                });
+            .ifPresent(value -> {
+              value.checked(() -> option.type().read(value.plain()));
+              options.put(option.name(), value);
+            });
       }
     }
     return new TrialDetails(options, fields.optional(SET).map(Value::entries).orElse(Map.of()));
@@ -62,25 +61,23 @@ public record TrialDetails(Map<String, Value> options, Map<String, Value> settin
   /** Returns these options with each masked value taken from the others, if it fits the mask. */
   public TrialDetails unmaskedBy(TrialDetails others) {
     Map<String, Value> originals = new LinkedHashMap<>(others.options);
-    others.settings.forEach(
-        (name, value) -> {
-          originals.put(name, value);
-          originals.putIfAbsent(name.replaceFirst("^(target|workload)\\.", ""), value);
-        });
+    others.settings.forEach((name, value) -> {
+      originals.put(name, value);
+      originals.putIfAbsent(name.replaceFirst("^(target|workload)\\.", ""), value);
+    });
     return new TrialDetails(unmasked(options, originals), unmasked(settings, originals));
   }
 
   private static Map<String, Value> unmasked(
       Map<String, Value> stored, Map<String, Value> originals) {
     Map<String, Value> values = new LinkedHashMap<>(stored);
-    values.replaceAll(
-        (name, value) -> {
-          Value original = originals.getOrDefault(name, value);
-          return value.scalar().contains(Secrets.MASK)
-                  && Secrets.masked(name, original.scalar()).equals(value.scalar())
-              ? original
-              : value;
-        });
+    values.replaceAll((name, value) -> {
+      Value original = originals.getOrDefault(name, value);
+      return value.scalar().contains(Secrets.MASK)
+              && Secrets.masked(name, original.scalar()).equals(value.scalar())
+          ? original
+          : value;
+    });
     return values;
   }
 

@@ -317,13 +317,11 @@ public final class TrialOptions {
     Map<String, Object> settings = new LinkedHashMap<>();
     target
         .changes()
-        .forEach(
-            (name, value) ->
-                settings.put(workload.find(name).isPresent() ? "target." + name : name, value));
+        .forEach((name, value) ->
+            settings.put(workload.find(name).isPresent() ? "target." + name : name, value));
     FileLevel.changes(plan.target(), workload)
-        .forEach(
-            (name, value) ->
-                settings.put(target.find(name).isPresent() ? "workload." + name : name, value));
+        .forEach((name, value) ->
+            settings.put(target.find(name).isPresent() ? "workload." + name : name, value));
     of(plan)
         .filter(option -> option.kind() == SETTING && option.get().apply(plan) != null)
         .forEach(option -> settings.remove(option.name()));

@@ -64,11 +64,10 @@ public record ConnectionChange(
     List<Socket> answered = sockets(last, server, addresses(last, client));
     long dead =
         has.stream()
-            .filter(
-                each ->
-                    sockets(earlier, client, List.of(each.remote().host())).contains(each)
-                        && !answered.contains(
-                            new Socket(/* local= */ each.remote(), /* remote= */ each.local())))
+            .filter(each ->
+                sockets(earlier, client, List.of(each.remote().host())).contains(each)
+                    && !answered.contains(
+                        new Socket(/* local= */ each.remote(), /* remote= */ each.local())))
             .count();
     String lately = "in the last %s s".formatted(nanos / Watch.SECOND);
     if (recentAttempts(client, left) > 0) {
@@ -117,10 +116,9 @@ public record ConnectionChange(
     List<String> services = before.stream().map(NetworkView::service).distinct().toList();
     return services.stream()
         .filter(client -> calls(before, client, server))
-        .anyMatch(
-            client ->
-                services.stream()
-                    .anyMatch(other -> calls(now, client, other) && !calls(before, client, other)));
+        .anyMatch(client ->
+            services.stream()
+                .anyMatch(other -> calls(now, client, other) && !calls(before, client, other)));
   }
 
   /** The end that has opened a connection has the higher port, which the kernel has chosen. */

@@ -24,13 +24,12 @@ public record DiscardedFiles(String node, List<String> folders) {
         .map(file -> file.replaceFirst("(?<=.)/[^/]*$", ""))
         .distinct()
         .sorted()
-        .forEach(
-            folder -> {
-              if (folders.size() < MOST
-                  && folders.stream().noneMatch(above -> folder.startsWith(above + "/"))) {
-                folders.add(folder);
-              }
-            });
+        .forEach(folder -> {
+          if (folders.size() < MOST
+              && folders.stream().noneMatch(above -> folder.startsWith(above + "/"))) {
+            folders.add(folder);
+          }
+        });
     return folders.isEmpty() ? Optional.empty() : Optional.of(new DiscardedFiles(node, folders));
   }
 

@@ -13,15 +13,13 @@ public record EgressNotes(EgressPolicy policy) {
   /** Says what a start that takes long may be waiting for. */
   public Optional<String> whileStarting() {
     return Optional.of(policy.wanted())
-        .filter(
-            wanted ->
-                !wanted.isEmpty()
-                    && policy.state() == EgressPolicy.State.UNDECIDED
-                    && policy.left().isEmpty())
-        .map(
-            wanted ->
-                "Ordeal has refused the connections from %s. If the stack does not start within the setup-limit, it starts again with the way out open"
-                    .formatted(Destination.words(wanted)));
+        .filter(wanted ->
+            !wanted.isEmpty()
+                && policy.state() == EgressPolicy.State.UNDECIDED
+                && policy.left().isEmpty())
+        .map(wanted ->
+            "Ordeal has refused the connections from %s. If the stack does not start within the setup-limit, it starts again with the way out open"
+                .formatted(Destination.words(wanted)));
   }
 
   /** Says why a stack is started again. */
@@ -101,12 +99,11 @@ public record EgressNotes(EgressPolicy policy) {
             : "; Ordeal refused %s, from %s"
                 .formatted(Phrases.number(sum(refused)), Destination.words(refused.keySet()));
     return Optional.of(ofLeft + ofRefused)
-        .filter(
-            any ->
-                switch (policy.state()) {
-                  case CLOSED, OPEN -> true;
-                  case UNDECIDED -> !left.isEmpty() || !refused.isEmpty();
-                  case UNSEEN -> false;
-                });
+        .filter(any ->
+            switch (policy.state()) {
+              case CLOSED, OPEN -> true;
+              case UNDECIDED -> !left.isEmpty() || !refused.isEmpty();
+              case UNSEEN -> false;
+            });
   }
 }

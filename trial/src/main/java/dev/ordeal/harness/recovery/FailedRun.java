@@ -69,10 +69,9 @@ public record FailedRun(
         new Line(
             "tests",
             run.testError()
-                .map(
-                    error ->
-                        "%s (%s)"
-                            .formatted(ErrorLines.cause(run.output()).orElse(error), rule.course()))
+                .map(error ->
+                    "%s (%s)"
+                        .formatted(ErrorLines.cause(run.output()).orElse(error), rule.course()))
                 .orElse("they pass, so they do not notice this failure")));
     run.exits()
         .forEach(exit -> lines.add(new Line(exit.isUnready() ? "pods" : "crash", exit.words())));
@@ -149,15 +148,12 @@ public record FailedRun(
       return Optional.of(Symptom.MISSES_A_CHANGE_OF_ITS_SERVER).filter(any -> wasRepaired);
     }
     return brokenCall()
-        .flatMap(
-            step ->
-                step.way() == CallFault.KILL_CALLER
-                    ? Optional.of(Symptom.LEFT_HALF_DONE).filter(any -> !wasRepaired)
-                    : Optional.of(Symptom.KEEPS_AN_ERROR)
-                        .filter(
-                            any ->
-                                wasRepaired
-                                    && (step.way().isErrorAnswer() || step.restartsCaller())));
+        .flatMap(step ->
+            step.way() == CallFault.KILL_CALLER
+                ? Optional.of(Symptom.LEFT_HALF_DONE).filter(any -> !wasRepaired)
+                : Optional.of(Symptom.KEEPS_AN_ERROR)
+                    .filter(any ->
+                        wasRepaired && (step.way().isErrorAnswer() || step.restartsCaller())));
   }
 
   /** A search makes every service a node, but a single trial or a scenario may name fewer. */
@@ -169,12 +165,11 @@ public record FailedRun(
     stack.suite().flatMap(TestSuite::ownService).ifPresent(others::remove);
     return Optional.of(others)
         .filter(names -> !names.isEmpty())
-        .map(
-            names ->
-                new Line(
-                    "restarts",
-                    "Ordeal restarted only the nodes of this trial, so %s may be stuck; ordeal explore tries a restart of every service"
-                        .formatted(String.join(" or ", names))));
+        .map(names ->
+            new Line(
+                "restarts",
+                "Ordeal restarted only the nodes of this trial, so %s may be stuck; ordeal explore tries a restart of every service"
+                    .formatted(String.join(" or ", names))));
   }
 
   public Diagnosis ofItems(ItemLedger.Count items) {
@@ -188,20 +183,17 @@ public record FailedRun(
                 + Optional.ofNullable(items.acceptedNanos().get(id))
                     .map(nanos -> " was accepted " + when(nanos))
                     .orElse(" was submitted once, and it is unknown whether it was accepted")));
-    logs.forEach(
-        (service, log) ->
-            log.stream()
-                .filter(each -> each.text().contains(Integer.toString(id)))
-                .limit(MOST_LINES_OF_ITEM)
-                .forEach(
-                    each ->
-                        ErrorLines.quoted(each.text())
-                            .ifPresent(
-                                text ->
-                                    lines.add(
-                                        new Line(
-                                            service + " log",
-                                            "%s (%s)".formatted(text, when(each.nanos())))))));
+    logs.forEach((service, log) ->
+        log.stream()
+            .filter(each -> each.text().contains(Integer.toString(id)))
+            .limit(MOST_LINES_OF_ITEM)
+            .forEach(each ->
+                ErrorLines.quoted(each.text())
+                    .ifPresent(text ->
+                        lines.add(
+                            new Line(
+                                service + " log",
+                                "%s (%s)".formatted(text, when(each.nanos())))))));
     lines.addAll(DiscardedFiles.lines(target, discarded));
     return isLost
         ? diagnosis(

@@ -39,12 +39,11 @@ record FaultAtEvent(WalkStep.Out fault, List<WalkStep> rest, long seed) implemen
       due.add(() -> new WalkStep.RunSuite(true));
       due.add(this::trap);
       due.add(() -> new WalkStep.RunSuite(true));
-      due.add(
-          () -> {
-            position.removeTraps();
-            // If the event has not come again, the fault hits the idle service.
-            return position.in().containsAll(fault.nodes()) ? fault : new WalkStep.Wait(0);
-          });
+      due.add(() -> {
+        position.removeTraps();
+        // If the event has not come again, the fault hits the idle service.
+        return position.in().containsAll(fault.nodes()) ? fault : new WalkStep.Wait(0);
+      });
       rest.forEach(step -> due.add(() -> step));
     }
 
@@ -60,11 +59,10 @@ record FaultAtEvent(WalkStep.Out fault, List<WalkStep> rest, long seed) implemen
           seen.stream()
               .skip(new SplittableRandom(seed).nextInt(Math.max(1, seen.size())))
               .findFirst();
-      return new WalkStep.Aimed(
-          (node, event, isFirst) ->
-              aim.filter(event.kind()::equals)
-                  .filter(any -> fault.nodes().contains(node))
-                  .map(any -> fault));
+      return new WalkStep.Aimed((node, event, isFirst) ->
+          aim.filter(event.kind()::equals)
+              .filter(any -> fault.nodes().contains(node))
+              .map(any -> fault));
     }
 
     @Override

@@ -119,9 +119,8 @@ public final class FaultTimeline {
   private static boolean explains(UserImpact requests, long faultNanos, long failedRunNanos) {
     return requests.slices().stream()
         .filter(slice -> slice.answered() < slice.all())
-        .anyMatch(
-            slice ->
-                faultNanos + (slice.fromMillis() + requests.sliceMillis()) * MILLI + SLACK_NANOS
-                    >= failedRunNanos);
+        .anyMatch(slice ->
+            faultNanos + (slice.fromMillis() + requests.sliceMillis()) * MILLI + SLACK_NANOS
+                >= failedRunNanos);
   }
 }

@@ -102,10 +102,8 @@ public final class GracefulStops {
           "a graceful stop dropped %s of %s under way: %s"
               .formatted(errors.size(), Phrases.count(underWay, "request"), errors.get(0)));
     }
-    killed.forEach(
-        service ->
-            all.add(
-                "service " + service + " did not stop within its grace period, and was killed"));
+    killed.forEach(service ->
+        all.add("service " + service + " did not stop within its grace period, and was killed"));
     return all;
   }
 

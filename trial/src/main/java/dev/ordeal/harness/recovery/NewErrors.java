@@ -29,10 +29,9 @@ public final class NewErrors {
   public static List<Diagnosis.Line> lines(
       Map<String, List<Containers.LogEntry>> logs, long fromNanos, long toNanos) {
     return logs.entrySet().stream()
-        .flatMap(
-            log ->
-                in(log.getValue(), fromNanos, toNanos).stream()
-                    .map(error -> new Diagnosis.Line(log.getKey() + " log", error)))
+        .flatMap(log ->
+            in(log.getValue(), fromNanos, toNanos).stream()
+                .map(error -> new Diagnosis.Line(log.getKey() + " log", error)))
         .limit(MOST_LINES)
         .toList();
   }
@@ -55,17 +54,15 @@ public final class NewErrors {
             others.filter(same -> same.size() > commonest.map(List::size).orElse(0)).max(byCount))
         .flatMap(Optional::stream)
         .distinct()
-        .flatMap(
-            same ->
-                ErrorLines.quoted(same.get(0).text())
-                    .map(
-                        text ->
-                            "%s (%s%s)"
-                                .formatted(
-                                    text,
-                                    often(same, fromNanos, toNanos),
-                                    isWhole ? ", never before the fault" : ""))
-                    .stream())
+        .flatMap(same ->
+            ErrorLines.quoted(same.get(0).text())
+                .map(text ->
+                    "%s (%s%s)"
+                        .formatted(
+                            text,
+                            often(same, fromNanos, toNanos),
+                            isWhole ? ", never before the fault" : ""))
+                .stream())
         .toList();
   }
 

@@ -73,15 +73,12 @@ public record Observation(
    */
   String identity() {
     return testError
-        .map(
-            error ->
-                ErrorLines.cause(output)
-                    .filter(error::endsWith)
-                    .map(
-                        quote ->
-                            error.substring(0, error.length() - quote.length())
-                                + ErrorLines.ending(output))
-                    .orElse(error))
+        .map(error ->
+            ErrorLines.cause(output)
+                .filter(error::endsWith)
+                .map(quote ->
+                    error.substring(0, error.length() - quote.length()) + ErrorLines.ending(output))
+                .orElse(error))
         .orElseGet(this::problem);
   }
 

@@ -187,10 +187,9 @@ public final class RecoveryRule implements Rule {
     return Optional.of(recoveryNanos())
         .filter(nanos -> nanos > limit.toNanos())
         .filter(any -> first.wasBrokenAt(limitNanos()))
-        .map(
-            nanos ->
-                "they passed again only after %s s, but the recovery-limit is %s"
-                    .formatted(nanos / Watch.SECOND + 1, Durations.text(limit)));
+        .map(nanos ->
+            "they passed again only after %s s, but the recovery-limit is %s"
+                .formatted(nanos / Watch.SECOND + 1, Durations.text(limit)));
   }
 
   private Next recovered() {

@@ -101,17 +101,15 @@ public record RecoveryTrials(
     return usual.with(
         actionsOf(target).stream()
             .filter(name -> faults.contains(ActionFault.word(name)))
-            .map(
-                name ->
-                    new Cell(
-                        usual.services.stream()
-                            .filter(
-                                each -> serviceOf(target, name).equals(Optional.of(each.name())))
-                            .findFirst()
-                            .orElse(WHOLE_STACK),
-                        ServiceFault.ACTION,
-                        OptionalInt.empty(),
-                        Optional.of(name)))
+            .map(name ->
+                new Cell(
+                    usual.services.stream()
+                        .filter(each -> serviceOf(target, name).equals(Optional.of(each.name())))
+                        .findFirst()
+                        .orElse(WHOLE_STACK),
+                    ServiceFault.ACTION,
+                    OptionalInt.empty(),
+                    Optional.of(name)))
             .toList());
   }
 
@@ -121,32 +119,28 @@ public record RecoveryTrials(
     Judge judge = Judge.of(target);
     List<Cell> asked =
         columns.stream()
-            .flatMap(
-                fault ->
-                    fault == ServiceFault.FIRST_START
-                        ? firstStarts(target).filter(any -> judge == Judge.TESTS)
-                        : fault == ServiceFault.DAY
-                            ? Stream.of(new Cell(WHOLE_STACK, fault))
-                                .filter(any -> judge == Judge.TESTS)
-                            : all.stream().map(each -> new Cell(each, fault)))
+            .flatMap(fault ->
+                fault == ServiceFault.FIRST_START
+                    ? firstStarts(target).filter(any -> judge == Judge.TESTS)
+                    : fault == ServiceFault.DAY
+                        ? Stream.of(new Cell(WHOLE_STACK, fault))
+                            .filter(any -> judge == Judge.TESTS)
+                        : all.stream().map(each -> new Cell(each, fault)))
             // Walks are for the members of a cluster.
-            .filter(
-                cell ->
-                    judge == Judge.TESTS
-                        ? ServicesTarget.getsFaults(target, cell.service)
-                        : !cell.service.hasPeers())
+            .filter(cell ->
+                judge == Judge.TESTS
+                    ? ServicesTarget.getsFaults(target, cell.service)
+                    : !cell.service.hasPeers())
             .toList();
     return new RecoveryTrials(all, asked, List.of())
         .without(cell -> cell.fault.obstacle(cell.service, all))
-        .without(
-            cell ->
-                Optional.of(
-                        "the target's clients cannot follow a service to a new container or address")
-                    .filter(
-                        any ->
-                            judge.hasClients()
-                                && cell.fault.steps(cell.service, all).stream()
-                                    .anyMatch(WalkStep::needsContainers)));
+        .without(cell ->
+            Optional.of(
+                    "the target's clients cannot follow a service to a new container or address")
+                .filter(any ->
+                    judge.hasClients()
+                        && cell.fault.steps(cell.service, all).stream()
+                            .anyMatch(WalkStep::needsContainers)));
   }
 
   /** No option can name a job, so jobs are left out if only some services get faults. */
@@ -154,17 +148,12 @@ public record RecoveryTrials(
     List<ServicesTarget.Service> all = ServicesTarget.withJobs(target);
     boolean hitsAll = all.stream().allMatch(each -> ServicesTarget.getsFaults(target, each));
     return ServiceFault.MOMENTS.stream()
-        .flatMap(
-            call ->
-                all.stream()
-                    .filter(each -> hitsAll || !each.nodes().isEmpty())
-                    .map(
-                        each ->
-                            new Cell(
-                                each,
-                                ServiceFault.FIRST_START,
-                                OptionalInt.of(call),
-                                Optional.empty())));
+        .flatMap(call ->
+            all.stream()
+                .filter(each -> hitsAll || !each.nodes().isEmpty())
+                .map(each ->
+                    new Cell(
+                        each, ServiceFault.FIRST_START, OptionalInt.of(call), Optional.empty())));
   }
 
   private static ServicesTarget.Service row(String name) {

@@ -324,36 +324,31 @@ public enum ServiceFault {
 
   private static Stream<String> interruptedBy(List<WalkStep> steps) {
     return steps.stream()
-        .flatMap(
-            step ->
-                step instanceof WalkStep.InterruptStart start
-                    ? Stream.of(start.service())
-                    : Stream.empty());
+        .flatMap(step ->
+            step instanceof WalkStep.InterruptStart start
+                ? Stream.of(start.service())
+                : Stream.empty());
   }
 
   /** Returns whether these are just the steps of one cell, as its first trial takes them. */
   public static boolean isOneColumn(Target target, List<WalkStep> steps) {
     List<Service> all = ServicesTarget.servicesOf(target);
     return all.stream()
-        .anyMatch(
-            service ->
-                usual()
-                    .anyMatch(
-                        column ->
-                            column.canHit(service, all)
-                                && column.steps(service, all).equals(steps)));
+        .anyMatch(service ->
+            usual()
+                .anyMatch(column ->
+                    column.canHit(service, all) && column.steps(service, all).equals(steps)));
   }
 
   private static List<WalkStep> essentials(List<WalkStep> steps) {
     return steps.stream()
         .map(WalkStep::action)
-        .filter(
-            step ->
-                step.equals(HALF_OF_LONG)
-                    || !(step instanceof WalkStep.Wait
-                        || (step instanceof WalkStep.OfSuite && !step.hitsNoNode())
-                        || step instanceof WalkStep.Back
-                        || step instanceof WalkStep.Fast))
+        .filter(step ->
+            step.equals(HALF_OF_LONG)
+                || !(step instanceof WalkStep.Wait
+                    || (step instanceof WalkStep.OfSuite && !step.hitsNoNode())
+                    || step instanceof WalkStep.Back
+                    || step instanceof WalkStep.Fast))
         .toList();
   }
 
@@ -363,24 +358,21 @@ public enum ServiceFault {
         steps.stream()
             .map(WalkStep::action)
             .filter(step -> !(step instanceof WalkStep.Back))
-            .flatMap(
-                step ->
-                    step instanceof WalkStep.Inject fault
-                        ? InjectionText.nodes(fault.injection()).stream()
-                        : step.nodes().stream())
+            .flatMap(step ->
+                step instanceof WalkStep.Inject fault
+                    ? InjectionText.nodes(fault.injection()).stream()
+                    : step.nodes().stream())
             .toList();
     return ServicesTarget.withJobs(target).stream()
-        .filter(
-            each ->
-                !Collections.disjoint(each.nodes(), nodes)
-                    || interruptedBy(steps).anyMatch(each.name()::equals)
-                    || brokenBy(steps).anyMatch(step -> step.victim().equals(each.name()))
-                    || steps.stream()
-                        .anyMatch(
-                            step ->
-                                step instanceof WalkStep.Act act
-                                    && RecoveryTrials.serviceOf(target, act.name())
-                                        .equals(Optional.of(each.name()))))
+        .filter(each ->
+            !Collections.disjoint(each.nodes(), nodes)
+                || interruptedBy(steps).anyMatch(each.name()::equals)
+                || brokenBy(steps).anyMatch(step -> step.victim().equals(each.name()))
+                || steps.stream()
+                    .anyMatch(step ->
+                        step instanceof WalkStep.Act act
+                            && RecoveryTrials.serviceOf(target, act.name())
+                                .equals(Optional.of(each.name()))))
         .map(Service::name)
         .toList();
   }

@@ -58,13 +58,12 @@ public record Warnings(
               Symptom.LOSES_EARLIER_DATA));
     }
     rule.lateness()
-        .map(
-            words ->
-                warning(
-                    "late recovery",
-                    "the stack recovers late after " + fault,
-                    List.of(new Line("tests", words)),
-                    Symptom.RECOVERS_LATE))
+        .map(words ->
+            warning(
+                "late recovery",
+                "the stack recovers late after " + fault,
+                List.of(new Line("tests", words)),
+                Symptom.RECOVERS_LATE))
         .ifPresent(all::add);
     return all;
   }
@@ -74,9 +73,8 @@ public record Warnings(
         .filter(step -> step.way() != CallFault.KILL_CALLER)
         .map(WalkStep.BreakCall::call)
         .filter(broken -> broken.caller().equals(crashed))
-        .map(
-            broken ->
-                "when a call to %s fails (%s)".formatted(broken.dependency(), broken.words()));
+        .map(broken ->
+            "when a call to %s fails (%s)".formatted(broken.dependency(), broken.words()));
   }
 
   private Diagnosis withoutLimit(Call held) {

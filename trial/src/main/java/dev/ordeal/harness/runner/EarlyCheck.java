@@ -129,16 +129,15 @@ final class EarlyCheck implements HistoryWriter {
   private synchronized List<History> due() {
     List<History> due = new ArrayList<>();
     List<String> over = new ArrayList<>();
-    keys.forEach(
-        (key, growing) -> {
-          if (growing.isDue(now)) {
-            growing.checked = growing.events.size();
-            due.add(new History(growing.events));
-            if (growing.isQuiet(now)) {
-              over.add(key);
-            }
-          }
-        });
+    keys.forEach((key, growing) -> {
+      if (growing.isDue(now)) {
+        growing.checked = growing.events.size();
+        due.add(new History(growing.events));
+        if (growing.isQuiet(now)) {
+          over.add(key);
+        }
+      }
+    });
     over.forEach(this::forget);
     return due;
   }

@@ -29,11 +29,10 @@ final class HarnessLog implements AutoCloseable {
     run.write(
         run.harnessLog(),
         Log.backEnd()
-                .map(
-                    name ->
-                        "Ordeal's messages are in the log of the program that ran the trial ("
-                            + name
-                            + ")")
+                .map(name ->
+                    "Ordeal's messages are in the log of the program that ran the trial ("
+                        + name
+                        + ")")
                 .orElse(
                     "Ordeal's messages were not kept: add the dependency ch.qos.logback:logback-classic")
             + "\n");

@@ -52,12 +52,11 @@ final class LambdaBodies {
       index += tag == 5 || tag == 6 ? 2 : 1; // A long or a double takes two entries.
     }
     return handled.stream()
-        .map(
-            member ->
-                new Body(
-                    texts[first[first[member]]].replace('/', '.'),
-                    texts[first[second[member]]],
-                    texts[second[second[member]]]))
+        .map(member ->
+            new Body(
+                texts[first[first[member]]].replace('/', '.'),
+                texts[first[second[member]]],
+                texts[second[second[member]]]))
         .toList();
   }
 }

@@ -82,10 +82,9 @@ public final class LostWrites {
     Optional<Call> change =
         history.calls().stream()
             .filter(call -> !isRead(call) && Objects.equals(call.operation().key(), key))
-            .filter(
-                call ->
-                    call.outcome() == Call.Outcome.OK
-                        || (call.indeterminate() && call.operation().f().equals("delete")))
+            .filter(call ->
+                call.outcome() == Call.Outcome.OK
+                    || (call.indeterminate() && call.operation().f().equals("delete")))
             .reduce((earlier, later) -> later);
     long healedAt =
         history.events().stream()
@@ -94,11 +93,10 @@ public final class LostWrites {
             .reduce(0, Math::max);
     Map<String, List<Call>> reads =
         done.stream()
-            .filter(
-                call ->
-                    isRead(call)
-                        && Objects.equals(call.operation().key(), key)
-                        && call.returnTime() >= healedAt)
+            .filter(call ->
+                isRead(call)
+                    && Objects.equals(call.operation().key(), key)
+                    && call.returnTime() >= healedAt)
             .collect(
                 Collectors.groupingBy(
                     call -> String.valueOf(call.node()), TreeMap::new, Collectors.toList()));
@@ -161,20 +159,16 @@ public final class LostWrites {
             .orElse(Call.NEVER);
     return Objects.equals(last.result(), value)
         && done.stream()
-            .anyMatch(
-                call ->
-                    !isRead(call)
-                        && call.callIndex() > since
-                        && call.returnIndex() < last.callIndex());
+            .anyMatch(call ->
+                !isRead(call) && call.callIndex() > since && call.returnIndex() < last.callIndex());
   }
 
   private static long count(History history, String verb) {
     return history.events().stream()
-        .filter(
-            event ->
-                event.isNemesis()
-                    && event.type() == EventType.INVOKE
-                    && event.operation().f().startsWith(verb))
+        .filter(event ->
+            event.isNemesis()
+                && event.type() == EventType.INVOKE
+                && event.operation().f().startsWith(verb))
         .count();
   }
 }

@@ -124,11 +124,10 @@ final class MessageStory {
       case OTHER -> false;
       case ROUTINE ->
           operations.stream()
-              .anyMatch(
-                  each ->
-                      message.sentNanos() < end(each)
-                          && message.sentNanos()
-                              >= informed.get(each).getOrDefault(message.from(), Long.MAX_VALUE));
+              .anyMatch(each ->
+                  message.sentNanos() < end(each)
+                      && message.sentNanos()
+                          >= informed.get(each).getOrDefault(message.from(), Long.MAX_VALUE));
     };
   }
 

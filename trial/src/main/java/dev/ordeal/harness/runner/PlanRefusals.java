@@ -248,15 +248,12 @@ final class PlanRefusals {
     if (!hasEvents && walk instanceof Walk.Listed listed) {
       return listed.steps().stream()
           .filter(WalkStep::needsJavaPrograms)
-          .filter(
-              step ->
-                  judge.hasClients()
-                      || !(step instanceof WalkStep.Reset || step instanceof WalkStep.Out))
+          .filter(step ->
+              judge.hasClients()
+                  || !(step instanceof WalkStep.Reset || step instanceof WalkStep.Out))
           .findFirst()
-          .map(
-              step ->
-                  "'%s' needs a Java or Linux program in the simulation"
-                      .formatted(StepText.of(step)));
+          .map(step ->
+              "'%s' needs a Java or Linux program in the simulation".formatted(StepText.of(step)));
     }
     return Optional.empty();
   }
@@ -277,13 +274,10 @@ final class PlanRefusals {
     List<String> kinds = offered.named(faults);
     return offered
         .refusal(faults)
-        .or(
-            () ->
-                Optional.of("the action 'rollback' needs the action 'upgrade' before it")
-                    .filter(
-                        any ->
-                            kinds.contains(ActionFault.ROLLBACK)
-                                && !kinds.contains(ActionFault.UPGRADE)));
+        .or(() ->
+            Optional.of("the action 'rollback' needs the action 'upgrade' before it")
+                .filter(any ->
+                    kinds.contains(ActionFault.ROLLBACK) && !kinds.contains(ActionFault.UPGRADE)));
   }
 
   /** Returns a note if a next version is set, and nothing leads to it. */

@@ -63,10 +63,9 @@ record Recording(
       Trace trace =
           deployment
               .trace()
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "only the simulation can run this, not " + plan.environment().name()));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "only the simulation can run this, not " + plan.environment().name()));
       return new Recording(
           new History(memory.events),
           run.course(),

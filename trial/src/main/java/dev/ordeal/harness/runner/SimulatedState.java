@@ -45,18 +45,16 @@ public record SimulatedState(
               new Recording.Memory(),
               TrialListener.NONE,
               over -> look(deployment, worthKeeping(events), state));
-      loop.execute(
-          () -> {
-            run.begin();
-            if (deployment instanceof SimulatedPrograms programs) {
-              programs.watch(
-                  event -> {
-                    boolean sprung = run.hear(event);
-                    events.add(new TimedEvent(loop.now(), event, sprung));
-                    return sprung;
-                  });
-            }
+      loop.execute(() -> {
+        run.begin();
+        if (deployment instanceof SimulatedPrograms programs) {
+          programs.watch(event -> {
+            boolean sprung = run.hear(event);
+            events.add(new TimedEvent(loop.now(), event, sprung));
+            return sprung;
           });
+        }
+      });
       loop.schedule(atNanos, run::interrupt);
       loop.run();
       // A simulation whose budget is used up answers no questions.
@@ -91,14 +89,12 @@ public record SimulatedState(
     List<ProgramEvent> sprung =
         all.stream().filter(TimedEvent::sprung).map(TimedEvent::event).toList();
     return all.stream()
-        .filter(
-            each ->
-                each.event().kind() == ProgramEvent.Kind.FSYNC
-                    || sprung.stream()
-                        .anyMatch(
-                            trap ->
-                                trap.kind() == each.event().kind()
-                                    && trap.host().equals(each.event().host())))
+        .filter(each ->
+            each.event().kind() == ProgramEvent.Kind.FSYNC
+                || sprung.stream()
+                    .anyMatch(trap ->
+                        trap.kind() == each.event().kind()
+                            && trap.host().equals(each.event().host())))
         .toList();
   }
 }

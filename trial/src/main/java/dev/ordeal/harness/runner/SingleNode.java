@@ -45,11 +45,10 @@ final class SingleNode {
     return nemesis(plan).faults().stream()
         .filter(fault -> plan.nodeNames().size() == 1 && isOfLinks(fault))
         .findFirst()
-        .map(
-            fault ->
-                "the fault '%s' needs links between nodes, and there is one node: use more nodes, or"
-                        .formatted(fault.family())
-                    + " faults such as kill and pause");
+        .map(fault ->
+            "the fault '%s' needs links between nodes, and there is one node: use more nodes, or"
+                    .formatted(fault.family())
+                + " faults such as kill and pause");
   }
 
   private static boolean isOfLinks(Fault fault) {

@@ -38,18 +38,16 @@ public final class Stage {
             () -> {
               try {
                 boolean goesOn = director.direct(this);
-                inTrial(
-                    () -> {
-                      directed = false;
-                      (goesOn ? goOn : end).run();
-                    });
+                inTrial(() -> {
+                  directed = false;
+                  (goesOn ? goOn : end).run();
+                });
               } catch (InterruptedException trialIsOver) {
                 Thread.currentThread().interrupt();
               } catch (RuntimeException e) {
-                inTrial(
-                    () -> {
-                      throw e;
-                    });
+                inTrial(() -> {
+                  throw e;
+                });
               }
             },
             "ordeal-director");
@@ -64,12 +62,11 @@ public final class Stage {
   private void inTrial(Runnable task) {
     trial
         .scheduler()
-        .execute(
-            () -> {
-              if (directed) {
-                task.run();
-              }
-            });
+        .execute(() -> {
+          if (directed) {
+            task.run();
+          }
+        });
   }
 
   /** Returns the nodes. */
@@ -87,15 +84,14 @@ public final class Stage {
   /** Injects a fault; completes when its effect has been observed. */
   public CompletableFuture<Void> inject(int number, FaultInjection fault) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    inTrial(
-        () ->
-            trial
-                .nemesis()
-                .begin(
-                    number,
-                    fault,
-                    () -> fault.inject(deployment().cluster()),
-                    () -> done.complete(null)));
+    inTrial(() ->
+        trial
+            .nemesis()
+            .begin(
+                number,
+                fault,
+                () -> fault.inject(deployment().cluster()),
+                () -> done.complete(null)));
     return done;
   }
 

@@ -235,10 +235,8 @@ final class TrialRunner {
       deployment
           .cluster()
           .leaders()
-          .whenComplete(
-              (answer, failure) ->
-                  scheduler.execute(
-                      () -> leaders = answer == null ? Map.of() : Map.copyOf(answer)));
+          .whenComplete((answer, failure) ->
+              scheduler.execute(() -> leaders = answer == null ? Map.of() : Map.copyOf(answer)));
     }
     scheduler.schedule(scheduler.now() + PROGRESS_NANOS, this::tick);
   }

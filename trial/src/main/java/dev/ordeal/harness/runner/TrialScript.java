@@ -117,9 +117,8 @@ public record TrialScript(
       List<Fault> injected =
           Stream.concat(
                   plan.nemesis().faults().stream()
-                      .filter(
-                          each ->
-                              WalkText.isInjected(each.family()) && !(each instanceof ActionFault)),
+                      .filter(each ->
+                          WalkText.isInjected(each.family()) && !(each instanceof ActionFault)),
                   text.get().faults().stream()
                       .filter(WalkText::isPartial)
                       .filter(each -> nodes.size() > 1 || !each.matches("(partition|delay):.*"))

@@ -121,12 +121,11 @@ public final class TrialSimulator implements AutoCloseable {
   @Deprecated
   public TrialSimulator keepingClasses(Runnable onReuse) {
     return keepingClasses()
-        .reporting(
-            used -> {
-              if (used.contains(Shortcut.REUSED_CLASSES)) {
-                onReuse.run();
-              }
-            });
+        .reporting(used -> {
+          if (used.contains(Shortcut.REUSED_CLASSES)) {
+            onReuse.run();
+          }
+        });
   }
 
   /**
@@ -236,12 +235,11 @@ public final class TrialSimulator implements AutoCloseable {
    */
   public static Target withRoles(Target target, Map<String, Object> world, Duration limit) {
     return ComposeTarget.of(target)
-        .map(
-            compose ->
-                ServiceRoles.decide(
-                    compose,
-                    Optional.ofNullable(world.get(StartDate.SETTING)).map(Object::toString),
-                    each -> survey(each, world, limit)))
+        .map(compose ->
+            ServiceRoles.decide(
+                compose,
+                Optional.ofNullable(world.get(StartDate.SETTING)).map(Object::toString),
+                each -> survey(each, world, limit)))
         .orElse(target);
   }
 
@@ -257,11 +255,9 @@ public final class TrialSimulator implements AutoCloseable {
     try (TrialSimulator simulator = new TrialSimulator()) {
       WorkerChannel.Survey request = new WorkerChannel.Survey(asText(plan));
       return thread
-          .submit(
-              () ->
-                  simulator.withWorker(
-                      worker ->
-                          worker.call(request, WorkerChannel.Surveyed.class, TrialListener.NONE)))
+          .submit(() ->
+              simulator.withWorker(
+                  worker -> worker.call(request, WorkerChannel.Surveyed.class, TrialListener.NONE)))
           .get(limit.toNanos(), TimeUnit.NANOSECONDS)
           .states();
     } catch (TimeoutException e) {

@@ -66,11 +66,10 @@ final class WorkerNeeds implements WorkerLauncher {
 
   private Supplied ask(WorkerChannel.Need need) throws IOException {
     WorkerChannel.Message answer =
-        Unsimulated.get(
-            () -> {
-              channel.send(need);
-              return channel.receive();
-            });
+        Unsimulated.get(() -> {
+          channel.send(need);
+          return channel.receive();
+        });
     if (answer instanceof WorkerChannel.Failed failed) {
       throw new IOException(failed.message());
     }

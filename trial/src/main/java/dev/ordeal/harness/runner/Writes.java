@@ -49,11 +49,10 @@ final class Writes {
   private static boolean writes(Operation operation) {
     if (operation.f().equals("txn") && operation.value() instanceof List<?> steps) {
       return steps.stream()
-          .anyMatch(
-              step ->
-                  !(step instanceof List<?> parts)
-                      || parts.isEmpty()
-                      || writes(String.valueOf(parts.get(0))));
+          .anyMatch(step ->
+              !(step instanceof List<?> parts)
+                  || parts.isEmpty()
+                  || writes(String.valueOf(parts.get(0))));
     }
     return writes(operation.f());
   }

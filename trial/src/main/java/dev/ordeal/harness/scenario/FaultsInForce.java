@@ -64,9 +64,8 @@ record FaultsInForce(List<WalkStep> faults, List<WalkStep> traps) {
       steps.add(new WalkStep.Fast());
     }
     other.faults.stream()
-        .filter(
-            each ->
-                isOut(each) ? !out().containsAll(each.nodes()) : speedsUp || !faults.contains(each))
+        .filter(each ->
+            isOut(each) ? !out().containsAll(each.nodes()) : speedsUp || !faults.contains(each))
         .forEach(steps::add);
     other.traps.stream().filter(trap -> !traps.contains(trap)).forEach(steps::add);
     List<String> coming = out().stream().filter(node -> !other.out().contains(node)).toList();

@@ -33,10 +33,9 @@ final class FewerEvents {
     return withInjections(
         scenario,
         scenario.injections().stream()
-            .filter(
-                each ->
-                    each instanceof TimedSchedule.Begin begin
-                        && families.contains(begin.injection().family()))
+            .filter(each ->
+                each instanceof TimedSchedule.Begin begin
+                    && families.contains(begin.injection().family()))
             .map(TimedSchedule.Entry::number)
             .toList());
   }

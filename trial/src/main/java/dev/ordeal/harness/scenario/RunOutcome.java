@@ -96,9 +96,8 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
   /** Returns what the trial did, line by line. */
   public Scenario scenario() {
     Scenario lines =
-        run.map(
-                done ->
-                    Scenario.of(repeating(done), done).withSwitches(done.course().races().lines()))
+        run.map(done ->
+                Scenario.of(repeating(done), done).withSwitches(done.course().races().lines()))
             .orElseGet(this::start);
     return failure.map(lines::expecting).orElse(lines);
   }

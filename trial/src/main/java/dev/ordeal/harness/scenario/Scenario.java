@@ -136,11 +136,10 @@ public record Scenario(
     Faults known =
         withBuiltIn(
             newSteps.stream()
-                .flatMap(
-                    step ->
-                        step.action() instanceof WalkStep.Inject any
-                            ? Stream.of(any.family())
-                            : Stream.empty()));
+                .flatMap(step ->
+                    step.action() instanceof WalkStep.Inject any
+                        ? Stream.of(any.family())
+                        : Stream.empty()));
     List<String> named =
         faults.stream()
             .filter(each -> WalkText.FAULTS.contains(each) || WalkText.isInjected(each))
@@ -199,13 +198,10 @@ public record Scenario(
     }
     long healed = healed(history, plan.timeLimit().toNanos());
     return history.events().stream()
-        .filter(
-            event ->
-                event.type() == EventType.INVOKE && !event.isNemesis() && event.time() < healed)
-        .map(
-            event ->
-                new TimedOperation(
-                    event.time(), event.process() % plan.clients(), event.operation()))
+        .filter(event ->
+            event.type() == EventType.INVOKE && !event.isNemesis() && event.time() < healed)
+        .map(event ->
+            new TimedOperation(event.time(), event.process() % plan.clients(), event.operation()))
         .toList();
   }
 

@@ -171,11 +171,10 @@ public final class ScenarioReader {
   private void placeTimedFaults(TrialPlan plan) {
     List<EventLine> faults =
         events.stream()
-            .filter(
-                each ->
-                    each.hasColon
-                        && !each.text.matches("n\\d+[ #].*")
-                        && !plan.nodeNames().contains(each.text.split("[ #]", 2)[0]))
+            .filter(each ->
+                each.hasColon
+                    && !each.text.matches("n\\d+[ #].*")
+                    && !plan.nodeNames().contains(each.text.split("[ #]", 2)[0]))
             .toList();
     events.removeAll(faults);
     // The nemesis gives each reset a length, except one that lasts until the time limit.
@@ -186,9 +185,8 @@ public final class ScenarioReader {
     if (!steps.isEmpty()
         || SelfDriven.of(plan).isPresent()
         || !faults.stream()
-            .allMatch(
-                each ->
-                    reader(plan).isInjection(each.text) || lastReset.equals(Optional.of(each)))) {
+            .allMatch(each ->
+                reader(plan).isInjection(each.text) || lastReset.equals(Optional.of(each)))) {
 
       steps.addAll(
           0,
@@ -422,13 +420,12 @@ public final class ScenarioReader {
     }
     schedule
         .overlap()
-        .ifPresent(
-            each -> {
-              number = line(each);
-              throw new IllegalArgumentException(
-                  "fault %s begins while another %s is in force: end that first"
-                      .formatted(each.number(), each.injection().family()));
-            });
+        .ifPresent(each -> {
+          number = line(each);
+          throw new IllegalArgumentException(
+              "fault %s begins while another %s is in force: end that first"
+                  .formatted(each.number(), each.injection().family()));
+        });
   }
 
   /**

@@ -60,10 +60,8 @@ public final class ScenarioSource {
   private static String withFoundManifests(String line, Path scenario) {
     return MANIFESTS
         .matcher(line)
-        .replaceAll(
-            paths ->
-                Matcher.quoteReplacement(
-                    new TextNode(findAll(paths.group(2), scenario)).toString()));
+        .replaceAll(paths ->
+            Matcher.quoteReplacement(new TextNode(findAll(paths.group(2), scenario)).toString()));
   }
 
   private static String findAll(String names, Path scenario) {

@@ -90,12 +90,8 @@ public final class ScenarioText {
     }
     scenario
         .expectedFailure()
-        .ifPresent(
-            failure ->
-                line(
-                    text,
-                    "expect",
-                    isStack ? StackLine.expectation(failure) : failure.expectation()));
+        .ifPresent(failure ->
+            line(text, "expect", isStack ? StackLine.expectation(failure) : failure.expectation()));
     scenario.switches().forEach(each -> text.append(each).append('\n'));
 
     ServiceNames names = ServiceNames.of(plan.target());
@@ -106,9 +102,8 @@ public final class ScenarioText {
       line(text, "#", judge.ending());
     }
     lines(scenario)
-        .forEach(
-            each ->
-                text.append("at ").append(TimeText.of(each.at())).append(each.text()).append('\n'));
+        .forEach(each ->
+            text.append("at ").append(TimeText.of(each.at())).append(each.text()).append('\n'));
 
     return text.toString();
   }

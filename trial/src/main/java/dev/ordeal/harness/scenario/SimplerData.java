@@ -25,11 +25,10 @@ final class SimplerData {
   static List<Setting<?>> used(Scenario scenario) {
     WorkloadPlan workload = scenario.plan().workload();
     return Stream.<Setting<?>>of(RegisterWorkload.DELETES, RegisterWorkload.VALUE_BYTES)
-        .filter(
-            each ->
-                workload instanceof RegisterWorkload
-                    && !scenario.hasTimedOperations()
-                    && workload.settings().changes().containsKey(each.name()))
+        .filter(each ->
+            workload instanceof RegisterWorkload
+                && !scenario.hasTimedOperations()
+                && workload.settings().changes().containsKey(each.name()))
         .toList();
   }
 
@@ -60,9 +59,8 @@ final class SimplerData {
           step instanceof WalkStep.Write || (step instanceof WalkStep.Send send && send.writes());
       named.add(
           changes.stream()
-              .filter(
-                  call ->
-                      writes && call.callTime() >= from && call.callTime() < Math.max(to, from + 1))
+              .filter(call ->
+                  writes && call.callTime() >= from && call.callTime() < Math.max(to, from + 1))
               .findFirst()
               .<WalkStep>map(call -> new WalkStep.Change(step.nodes(), call.operation()))
               .orElse(step));
@@ -86,10 +84,8 @@ final class SimplerData {
     Stream<WalkStep> steps =
         setting.equals(RegisterWorkload.DELETES)
             ? scenario.steps().stream()
-                .filter(
-                    step ->
-                        !(step instanceof WalkStep.Change change
-                            && change.operation().value() == null))
+                .filter(step ->
+                    !(step instanceof WalkStep.Change change && change.operation().value() == null))
             : scenario.steps().stream().map(step -> withNumber(step).orElse(step));
     return scenario.with(scenario.plan().change().workload(plain).plan()).withSteps(steps.toList());
   }

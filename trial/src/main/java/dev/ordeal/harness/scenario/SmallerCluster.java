@@ -70,14 +70,13 @@ final class SmallerCluster {
   /** Returns the scenario with a node removed from a fault, unless it is the only victim. */
   static Scenario withoutVictim(Scenario scenario, int number, String node) {
     List<TimedSchedule.Entry> injections = new ArrayList<>(scenario.injections());
-    injections.replaceAll(
-        each ->
-            each instanceof TimedSchedule.Begin begin && begin.number() == number
-                ? without(scenario, begin.injection(), node)
-                    .<TimedSchedule.Entry>map(
-                        what -> new TimedSchedule.Begin(begin.atNanos(), number, what))
-                    .orElse(each)
-                : each);
+    injections.replaceAll(each ->
+        each instanceof TimedSchedule.Begin begin && begin.number() == number
+            ? without(scenario, begin.injection(), node)
+                .<TimedSchedule.Entry>map(
+                    what -> new TimedSchedule.Begin(begin.atNanos(), number, what))
+                .orElse(each)
+            : each);
     return scenario.with(scenario.operations(), injections);
   }
 
@@ -87,10 +86,9 @@ final class SmallerCluster {
     injection.details().forEach((name, value) -> details.put(name, without(value, node)));
     boolean empty =
         details.values().stream()
-            .anyMatch(
-                each ->
-                    (each instanceof List<?> list && list.isEmpty())
-                        || (each instanceof Map<?, ?> map && map.isEmpty()));
+            .anyMatch(each ->
+                (each instanceof List<?> list && list.isEmpty())
+                    || (each instanceof Map<?, ?> map && map.isEmpty()));
     return empty
         ? Optional.empty()
         : Optional.of(scenario.faults().repeat(injection.family(), injection.what(), details));
@@ -102,13 +100,12 @@ final class SmallerCluster {
     }
     if (value instanceof Map<?, ?> map) {
       Map<Object, Object> left = new LinkedHashMap<>();
-      map.forEach(
-          (name, each) -> {
-            Object rest = without(each, node);
-            if (!name.equals(node) && !(rest instanceof List<?> list && list.isEmpty())) {
-              left.put(name, rest);
-            }
-          });
+      map.forEach((name, each) -> {
+        Object rest = without(each, node);
+        if (!name.equals(node) && !(rest instanceof List<?> list && list.isEmpty())) {
+          left.put(name, rest);
+        }
+      });
       return left;
     }
     return value;

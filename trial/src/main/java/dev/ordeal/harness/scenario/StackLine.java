@@ -22,9 +22,8 @@ record StackLine(Map<String, Object> ofTarget, Map<String, Object> ofWorkload) {
   static StackLine split(Map<String, Object> all) {
     StackLine line = new StackLine(new LinkedHashMap<>(), new LinkedHashMap<>());
     Settings limits = new CommandWorkload().settings();
-    all.forEach(
-        (name, value) ->
-            (limits.find(name).isPresent() ? line.ofWorkload : line.ofTarget).put(name, value));
+    all.forEach((name, value) ->
+        (limits.find(name).isPresent() ? line.ofWorkload : line.ofTarget).put(name, value));
     Optional.ofNullable(all.get("services"))
         .filter(any -> all.containsKey("compose"))
         .ifPresent(nodes -> line.ofTarget.putIfAbsent(ComposeTarget.SERVING, nodes));

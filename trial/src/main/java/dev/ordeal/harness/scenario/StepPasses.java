@@ -175,12 +175,11 @@ final class StepPasses {
     }
     List<Scenario> fewer =
         IntStream.range(0, 2 * whole.plan().nodeNames().size())
-            .mapToObj(
-                number ->
-                    FewerSteps.spliced(
-                        whole.steps().subList(0, from),
-                        ScenarioVariants.permuted(whole, number).steps(),
-                        to))
+            .mapToObj(number ->
+                FewerSteps.spliced(
+                    whole.steps().subList(0, from),
+                    ScenarioVariants.permuted(whole, number).steps(),
+                    to))
             .filter(steps -> steps.size() < length())
             .distinct()
             .sorted(Comparator.comparingInt(List::size))

@@ -37,14 +37,13 @@ record TimedForm(Scenario scenario) implements ScenarioForm {
       operations.add(new TimedOperation(each.atNanos(), thread, each.operation()));
     }
     List<TimedSchedule.Entry> injections = new ArrayList<>(scenario.injections());
-    injections.replaceAll(
-        entry ->
-            entry instanceof TimedSchedule.Begin begin
-                ? new TimedSchedule.Begin(
-                    begin.atNanos(),
-                    begin.number(),
-                    mapping.fault(begin.injection(), scenario.faults()))
-                : entry);
+    injections.replaceAll(entry ->
+        entry instanceof TimedSchedule.Begin begin
+            ? new TimedSchedule.Begin(
+                begin.atNanos(),
+                begin.number(),
+                mapping.fault(begin.injection(), scenario.faults()))
+            : entry);
     return scenario.with(plan.change().clients(clients).plan()).with(operations, injections);
   }
 

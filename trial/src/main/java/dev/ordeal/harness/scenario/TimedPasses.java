@@ -295,11 +295,10 @@ final class TimedPasses {
     for (TimedOperation each : best().operations()) {
       if (each.thread() >= nodes) {
         List<TimedOperation> first = new ArrayList<>(best().operations());
-        first.replaceAll(
-            other ->
-                other.equals(each)
-                    ? new TimedOperation(each.atNanos(), each.thread() % nodes, each.operation())
-                    : other);
+        first.replaceAll(other ->
+            other.equals(each)
+                ? new TimedOperation(each.atNanos(), each.thread() % nodes, each.operation())
+                : other);
         keepIfFailing(best().with(first, best().injections()));
       }
     }

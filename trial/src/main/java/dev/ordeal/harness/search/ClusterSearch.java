@@ -165,11 +165,10 @@ public final class ClusterSearch {
         && System.nanoTime() - startNanos > SLOW_START_NANOS
         && !hasAdvised.getAndSet(true)) {
       plan.stack()
-          .ifPresent(
-              stack ->
-                  progress.say(
-                      "the first start has taken over a minute (%s), and each trial needs one. %s"
-                          .formatted(now.phase(), Commands.onDocker(plan.space()))));
+          .ifPresent(stack ->
+              progress.say(
+                  "the first start has taken over a minute (%s), and each trial needs one. %s"
+                      .formatted(now.phase(), Commands.onDocker(plan.space()))));
     }
   }
 
@@ -235,10 +234,9 @@ public final class ClusterSearch {
     coverage.ifPresent(each -> each.resume(triedEarlier, plan.shard(), plan.step()));
     recovery =
         RecoveryStrategy.trials(space)
-            .map(
-                cells ->
-                    new SimulatedTable(
-                        cells, directory, RecoveryStrategy.hasOnlyTable(space), this::warn));
+            .map(cells ->
+                new SimulatedTable(
+                    cells, directory, RecoveryStrategy.hasOnlyTable(space), this::warn));
     RecoveryStrategy.trials(space).stream()
         .flatMap(table -> table.leftOut().stream())
         .filter(words -> !notes.contains(words))
@@ -283,10 +281,8 @@ public final class ClusterSearch {
     failedStart.forEachUnexcused(triage::suspected);
     tell.accept(trials);
     counts.neverReached().forEach(this::note);
-    recovery.ifPresent(
-        table ->
-            notes.addAll(
-                table.notes(plan.stack().orElseThrow(), Duration.ofNanos(trials.nanos()))));
+    recovery.ifPresent(table ->
+        notes.addAll(table.notes(plan.stack().orElseThrow(), Duration.ofNanos(trials.nanos()))));
     notes.addAll(failedStart.notes(plan, triage.store(), shortcuts.applyTo(simulator)));
     Optional<String> unfit = recovery.flatMap(SimulatedTable::unfit).or(failedStart::reason);
     failedStart.reason().ifPresent(why -> counts.lackStart(why, plan.commands().search()));
@@ -368,31 +364,25 @@ public final class ClusterSearch {
                 () -> !end.interrupted().getAsBoolean() && failedStart.reason().isEmpty())
             .until(now -> failedStart.reason().isPresent())
             .until(now -> end.hasPassed() || (!now.findings().isEmpty() && half.hasPassed()))
-            .until(
-                now ->
-                    recovery
-                        .filter(
-                            table ->
-                                table.unfit().isPresent()
-                                    || (usual.hasPassed() && table.table().mayEnd()))
-                        .isPresent())
+            .until(now ->
+                recovery
+                    .filter(table ->
+                        table.unfit().isPresent() || (usual.hasPassed() && table.table().mayEnd()))
+                    .isPresent())
             // A finding that looks like a known failure may still turn out to be that one.
-            .until(
-                now ->
-                    now.findings().stream()
-                            .filter(each -> !lookAlikes.contains(each.path()))
-                            .filter(
-                                each ->
-                                    known.stream()
-                                        .map(Signature::failure)
-                                        .noneMatch(each.failure()::isShownBy))
-                            .count()
-                        >= given.stopAfter())
+            .until(now ->
+                now.findings().stream()
+                        .filter(each -> !lookAlikes.contains(each.path()))
+                        .filter(each ->
+                            known.stream()
+                                .map(Signature::failure)
+                                .noneMatch(each.failure()::isShownBy))
+                        .count()
+                    >= given.stopAfter())
             // Waiting out a stall takes long, so one that looks known is examined later.
-            .onlyFor(
-                (path, failure) ->
-                    !failure.isStall()
-                        || known.stream().map(Signature::failure).noneMatch(failure::isShownBy))
+            .onlyFor((path, failure) ->
+                !failure.isStall()
+                    || known.stream().map(Signature::failure).noneMatch(failure::isShownBy))
             .telling(
                 new SearchListener() {
                   @Override
@@ -444,11 +434,10 @@ public final class ClusterSearch {
                     recovery
                         .filter(table -> !failedStart.excuses(outcome))
                         .flatMap(table -> table.add(path, outcome))
-                        .ifPresent(
-                            cell -> {
-                              progress.filled(cell);
-                              changed();
-                            });
+                        .ifPresent(cell -> {
+                          progress.filled(cell);
+                          changed();
+                        });
                     if (outcome.failure().isPresent()) {
                       list.count(path, triage.signature(outcome), triage.store().command(path));
                     }
@@ -473,10 +462,8 @@ public final class ClusterSearch {
     List<String> warnings = course.warnings();
     if (!hasWarned && !warnings.isEmpty()) {
       hasWarned = true;
-      warnings.forEach(
-          words ->
-              note(
-                  "seed " + path + ": " + ServicesTarget.namesOf(plan.space().target()).in(words)));
+      warnings.forEach(words ->
+          note("seed " + path + ": " + ServicesTarget.namesOf(plan.space().target()).in(words)));
     }
   }
 

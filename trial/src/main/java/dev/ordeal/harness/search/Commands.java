@@ -84,11 +84,10 @@ public record Commands(
     ComposeTarget.RECORDED.forEach(settings::remove);
     settings.values().removeIf(HostAccess.ON_HOST::equals);
     return Secrets.masked(settings).entrySet().stream()
-        .map(
-            each ->
-                RealStack.of(space.target()).orElseThrow().options().contains(each.getKey())
-                    ? " --" + each.getKey() + " " + Shell.quoted(each.getValue().toString())
-                    : " --set " + Shell.quoted(each.toString()))
+        .map(each ->
+            RealStack.of(space.target()).orElseThrow().options().contains(each.getKey())
+                ? " --" + each.getKey() + " " + Shell.quoted(each.getValue().toString())
+                : " --set " + Shell.quoted(each.toString()))
         .collect(Collectors.joining());
   }
 }

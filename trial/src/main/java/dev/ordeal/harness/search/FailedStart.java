@@ -51,12 +51,11 @@ final class FailedStart {
   synchronized Optional<String> reason() {
     return first
         .map(First::outcome)
-        .map(
-            outcome ->
-                outcome
-                    .failure()
-                    .map(Failure::words)
-                    .orElseGet(() -> outcome.run().orElseThrow().verdict().reason()))
+        .map(outcome ->
+            outcome
+                .failure()
+                .map(Failure::words)
+                .orElseGet(() -> outcome.run().orElseThrow().verdict().reason()))
         .map(Secrets::masked);
   }
 

@@ -110,20 +110,18 @@ final class FailureList {
     List<FailureEntry> all = new ArrayList<>();
     listed
         .values()
-        .forEach(
-            each ->
-                all.add(
-                    each.entry(
-                        plan,
-                        search,
-                        each.failing().map(this::trialsLike).orElse(0L),
-                        each.run().map(Path::getFileName).map(diagnoses::get).orElse(List.of()))));
+        .forEach(each ->
+            all.add(
+                each.entry(
+                    plan,
+                    search,
+                    each.failing().map(this::trialsLike).orElse(0L),
+                    each.run().map(Path::getFileName).map(diagnoses::get).orElse(List.of()))));
     for (FailureEntry suspect : suspects.values()) {
       if (all.stream()
-          .noneMatch(
-              each ->
-                  (each.state().failsBuild() || each.state() == State.SUSPECTED)
-                      && each.expectation().equals(suspect.expectation()))) {
+          .noneMatch(each ->
+              (each.state().failsBuild() || each.state() == State.SUSPECTED)
+                  && each.expectation().equals(suspect.expectation()))) {
         all.add(suspect);
       }
     }
@@ -157,14 +155,13 @@ final class FailureList {
     return groups.values().stream()
         .filter(each -> fresh.stream().anyMatch(each.signature::looksLike))
         .filter(each -> all.stream().noneMatch(each.signature::mayBe))
-        .map(
-            each ->
-                suspected(
-                    each.signature.failure(),
-                    each.signature.needs().words(),
-                    each.trials,
-                    each.command,
-                    List.of()))
+        .map(each ->
+            suspected(
+                each.signature.failure(),
+                each.signature.needs().words(),
+                each.trials,
+                each.command,
+                List.of()))
         .toList();
   }
 

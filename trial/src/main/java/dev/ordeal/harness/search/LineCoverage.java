@@ -88,10 +88,8 @@ public final class LineCoverage implements AutoCloseable {
     try {
       for (Future<RunOutcome> each :
           plans.stream()
-              .map(
-                  plan ->
-                      pool.submit(
-                          () -> RunOutcome.unconfirmed(plan, simulator.keepingClasses()::run)))
+              .map(plan ->
+                  pool.submit(() -> RunOutcome.unconfirmed(plan, simulator.keepingClasses()::run)))
               .toList()) {
         each.get();
       }

@@ -122,16 +122,15 @@ final class RealFailures {
             .findFirst();
     listed
         .filter(seen::add)
-        .ifPresent(
-            file ->
-                list.put(
-                    new ListedFailure(
-                        State.KNOWN,
-                        Optional.of(new Signature(warning, known.get(file).needs())),
-                        warning.words(),
-                        file,
-                        Optional.empty(),
-                        recheck(file))));
+        .ifPresent(file ->
+            list.put(
+                new ListedFailure(
+                    State.KNOWN,
+                    Optional.of(new Signature(warning, known.get(file).needs())),
+                    warning.words(),
+                    file,
+                    Optional.empty(),
+                    recheck(file))));
     return listed.isPresent();
   }
 
@@ -146,10 +145,9 @@ final class RealFailures {
   List<String> notes() {
     return known.keySet().stream()
         .filter(file -> plan.accepts(file) && !seen.contains(file))
-        .map(
-            file ->
-                "No cell showed the known failure %s. To check whether it is fixed, run:\n  %s"
-                    .formatted(file, recheck(file)))
+        .map(file ->
+            "No cell showed the known failure %s. To check whether it is fixed, run:\n  %s"
+                .formatted(file, recheck(file)))
         .toList();
   }
 }

@@ -150,10 +150,9 @@ final class RealSearch {
         stack
             .suite()
             .flatMap(TestSuite::items)
-            .filter(
-                items ->
-                    items.write() instanceof TestSuite.OnHost
-                        || items.lookUp() instanceof TestSuite.OnHost)
+            .filter(items ->
+                items.write() instanceof TestSuite.OnHost
+                    || items.lookUp() instanceof TestSuite.OnHost)
             .isPresent();
     if (hasItemsOnHost && !setup.isAlone()) {
       notes.add(

@@ -318,11 +318,10 @@ public record Recheck(
     List<String> parts = new ArrayList<>(List.of(count().words() + " runs fail now"));
     parts.add(
         before
-            .map(
-                count ->
-                    count.words()
-                        + " did when it was saved"
-                        + (answer() == Answer.NOT_SEEN ? ", too few to call it fixed" : ""))
+            .map(count ->
+                count.words()
+                    + " did when it was saved"
+                    + (answer() == Answer.NOT_SEEN ? ", too few to call it fixed" : ""))
             .orElse(
                 needsCount
                     ? "the file has no count to compare with"

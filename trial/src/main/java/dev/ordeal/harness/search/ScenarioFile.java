@@ -124,10 +124,8 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
         .matcher(text)
         .results()
         .findFirst()
-        .map(
-            line ->
-                new Recheck.Count(
-                    Integer.parseInt(line.group(1)), Integer.parseInt(line.group(2))));
+        .map(line ->
+            new Recheck.Count(Integer.parseInt(line.group(1)), Integer.parseInt(line.group(2))));
   }
 
   /**
@@ -143,11 +141,10 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
         space.drawnSettings(scenario.plan()).stream().map(each -> each.split("=", 2)[0]).toList();
     Map<String, Object> kept = new LinkedHashMap<>(scenario.plan().target().settings().changes());
     kept.keySet()
-        .removeIf(
-            name ->
-                !drawn.contains(name)
-                    && !(TargetAbilities.of(space.target()).has(PartitionedTarget.class)
-                        && LAYOUT.contains(name)));
+        .removeIf(name ->
+            !drawn.contains(name)
+                && !(TargetAbilities.of(space.target()).has(PartitionedTarget.class)
+                    && LAYOUT.contains(name)));
     return scenario.with(scenario.plan().with(space.target().with(kept)));
   }
 

@@ -43,11 +43,10 @@ final class SearchTimes {
   synchronized List<SearchRecord.Phase> phases() {
     enter(present);
     return nanos.entrySet().stream()
-        .map(
-            each ->
-                new SearchRecord.Phase(
-                    each.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                    Math.max(0, each.getValue()) / 1_000_000))
+        .map(each ->
+            new SearchRecord.Phase(
+                each.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                Math.max(0, each.getValue()) / 1_000_000))
         .toList();
   }
 }

@@ -131,18 +131,16 @@ final class SimulatedTable {
   /** Returns the notes of a search that has ended, and whose trials took this long. */
   synchronized List<String> notes(ComposeTarget target, Duration took) {
     List<String> all = new ArrayList<>();
-    notes.forEach(
-        (cell, note) -> {
-          if (table().cell(cell.service(), cell.fault()).orElseThrow().state() == cell.state()) {
-            all.add(note);
-          }
-        });
+    notes.forEach((cell, note) -> {
+      if (table().cell(cell.service(), cell.fault()).orElseThrow().state() == cell.state()) {
+        all.add(note);
+      }
+    });
     target.suite().map(TestSuite::note).ifPresent(all::add);
     if (unfit().isEmpty()
         && table().cells().stream()
-            .noneMatch(
-                cell ->
-                    cell.state().isFailure() || cell.state() == RecoveryCell.State.NO_VERDICT)) {
+            .noneMatch(cell ->
+                cell.state().isFailure() || cell.state() == RecoveryCell.State.NO_VERDICT)) {
       table().shortfall(took).ifPresent(all::add);
     }
     return all;

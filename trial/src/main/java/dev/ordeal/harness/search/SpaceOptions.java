@@ -51,10 +51,8 @@ public record SpaceOptions(
    */
   public SpaceOptions {
     compose =
-        compose.map(
-            files ->
-                files.replaceAll(
-                    "(?<=^|,)" + Pattern.quote(Path.of("").toAbsolutePath() + "/"), ""));
+        compose.map(files ->
+            files.replaceAll("(?<=^|,)" + Pattern.quote(Path.of("").toAbsolutePath() + "/"), ""));
   }
 
   /** Returns the system under test without a planted bug. */
@@ -67,15 +65,14 @@ public record SpaceOptions(
           "--services names services of a Compose file: give it with --compose");
     }
     return compose
-        .map(
-            files ->
-                ComposeTarget.configured(
-                    named,
-                    Map.of(
-                        DockerEnvironment.COMPOSE,
-                        files,
-                        DockerEnvironment.SERVICES,
-                        services.orElse(""))))
+        .map(files ->
+            ComposeTarget.configured(
+                named,
+                Map.of(
+                    DockerEnvironment.COMPOSE,
+                    files,
+                    DockerEnvironment.SERVICES,
+                    services.orElse(""))))
         .orElse(named);
   }
 
@@ -170,11 +167,10 @@ public record SpaceOptions(
     given.keySet().stream()
         .filter(StackSettings::isAction)
         .findFirst()
-        .ifPresent(
-            name -> {
-              throw new IllegalArgumentException(
-                  name + ": a fault of your own needs real containers: add --on docker");
-            });
+        .ifPresent(name -> {
+          throw new IllegalArgumentException(
+              name + ": a fault of your own needs real containers: add --on docker");
+        });
     Target system = system(registry);
     if (SimEnvironment.runsJavaPrograms(system)) {
       WorkerHost.require();
@@ -182,11 +178,10 @@ public record SpaceOptions(
     Map<String, Object> judges = new TreeMap<>(given);
     judges
         .keySet()
-        .removeIf(
-            name ->
-                !name.equals(ComposeTarget.TESTS)
-                    && !name.equals("jobs")
-                    && !HostAccess.SETTINGS.contains(name));
+        .removeIf(name ->
+            !name.equals(ComposeTarget.TESTS)
+                && !name.equals("jobs")
+                && !HostAccess.SETTINGS.contains(name));
     Target judged =
         compose.isPresent()
                 && (judges.containsKey(ComposeTarget.TESTS)
@@ -195,13 +190,12 @@ public record SpaceOptions(
             : system;
     Target clean =
         ServiceRoles.withoutStart(judged)
-            .orElseGet(
-                () ->
-                    TrialSimulator.withRoles(
-                        judged,
-                        date.map(day -> Map.<String, Object>of(StartDate.SETTING, day))
-                            .orElse(Map.of()),
-                        startLimit));
+            .orElseGet(() ->
+                TrialSimulator.withRoles(
+                    judged,
+                    date.map(day -> Map.<String, Object>of(StartDate.SETTING, day))
+                        .orElse(Map.of()),
+                    startLimit));
     String name =
         workload.orElseGet(() -> ExplorationSpace.usualWorkload(clean, plant.orElse(null)));
     ExplorationSpace usual =

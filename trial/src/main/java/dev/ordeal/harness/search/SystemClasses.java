@@ -66,16 +66,11 @@ final class SystemClasses {
   private static List<Path> modules(Target target, List<Path> classPath) {
     return TargetAbilities.of(target).artifact().stream()
         .map(name -> "/" + name.split(":", 2)[0].replace('.', '/') + "/")
-        .flatMap(
-            group ->
-                classPath.stream()
-                    .filter(
-                        jar ->
-                            jar.toString().contains(group)
-                                && jar.getParent()
-                                    .getFileName()
-                                    .toString()
-                                    .startsWith(target.version())))
+        .flatMap(group ->
+            classPath.stream()
+                .filter(jar ->
+                    jar.toString().contains(group)
+                        && jar.getParent().getFileName().toString().startsWith(target.version())))
         .toList();
   }
 

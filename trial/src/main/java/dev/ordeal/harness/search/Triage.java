@@ -335,29 +335,27 @@ final class Triage implements SearchListener {
    * without them.
    */
   void explain(Deadline deadline) {
-    fresh.forEach(
-        (finding, kept) -> {
-          Optional<Shrinker.Shrunk> shrunk =
-              kept.shrunk()
-                  .filter(
-                      each ->
-                          each.scenario().length() <= Explainer.LINES_MAX
-                              && each.outcome().run().isPresent()
-                              && each.outcome().diagnoses().isEmpty());
-          if (shrunk.isPresent()
-              && !deadline.hasPassed()
-              && !RecoveryStrategy.isMinimal(space, finding.path())) {
-            try {
-              new Explainer(
-                      RunDirectory.open(kept.directory()),
-                      shrunk.get().scenario().failingAtStall(),
-                      simulator)
-                  .explainShrunk(deadline.atMost(EXPLAIN_LIMIT).left());
-            } catch (TrialException | IOException e) {
-              notes.accept("no suspects for " + kept.directory() + ": " + e.getMessage());
-            }
-          }
-        });
+    fresh.forEach((finding, kept) -> {
+      Optional<Shrinker.Shrunk> shrunk =
+          kept.shrunk()
+              .filter(each ->
+                  each.scenario().length() <= Explainer.LINES_MAX
+                      && each.outcome().run().isPresent()
+                      && each.outcome().diagnoses().isEmpty());
+      if (shrunk.isPresent()
+          && !deadline.hasPassed()
+          && !RecoveryStrategy.isMinimal(space, finding.path())) {
+        try {
+          new Explainer(
+                  RunDirectory.open(kept.directory()),
+                  shrunk.get().scenario().failingAtStall(),
+                  simulator)
+              .explainShrunk(deadline.atMost(EXPLAIN_LIMIT).left());
+        } catch (TrialException | IOException e) {
+          notes.accept("no suspects for " + kept.directory() + ": " + e.getMessage());
+        }
+      }
+    });
   }
 
   private List<Signature> settled() {

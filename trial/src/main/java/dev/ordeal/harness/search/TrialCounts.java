@@ -82,10 +82,9 @@ final class TrialCounts {
   synchronized List<String> brokenActions() {
     return unconfirmed.entrySet().stream()
         .filter(each -> !confirmed.contains(each.getKey()) && each.getValue() >= FAILURES_OF_BROKEN)
-        .map(
-            each ->
-                "The action '%s' failed in all %s tries, so it was not tested."
-                    .formatted(each.getKey(), each.getValue()))
+        .map(each ->
+            "The action '%s' failed in all %s tries, so it was not tested."
+                .formatted(each.getKey(), each.getValue()))
         .toList();
   }
 
@@ -147,9 +146,8 @@ final class TrialCounts {
 
   synchronized boolean hasUpgraded() {
     return faults.keySet().stream()
-        .anyMatch(
-            fault ->
-                fault.endsWith(":" + ActionFault.UPGRADE) || fault.equals(WalkStep.Recreate.WORD));
+        .anyMatch(fault ->
+            fault.endsWith(":" + ActionFault.UPGRADE) || fault.equals(WalkStep.Recreate.WORD));
   }
 
   synchronized void update(ExplorationProgress progress, FailureStore store) {
@@ -169,12 +167,9 @@ final class TrialCounts {
             masked(coverage.struck()),
             masked(coverage.spared()),
             coverage.reasons().stream()
-                .map(
-                    each ->
-                        new Tried.Reason(
-                            Secrets.masked(each.words()),
-                            each.trials(),
-                            store.command(each.first())))
+                .map(each ->
+                    new Tried.Reason(
+                        Secrets.masked(each.words()), each.trials(), store.command(each.first())))
                 .toList(),
             List.of(List.copyOf(curve)));
   }

@@ -43,15 +43,14 @@ public record ComposeService(String name, JsonNode keys) {
         .map(link -> link.replaceAll("^service:|:.*", ""))
         .forEach(other -> all.put(other, new Dependency(other, Condition.SERVICE_STARTED, true)));
     ComposeValues.entries(keys.path("depends_on"))
-        .forEach(
-            (other, how) -> {
-              String condition =
-                  how.path("condition").asText("service_started").toUpperCase(Locale.ROOT);
-              all.put(
-                  other,
-                  new Dependency(
-                      other, Condition.valueOf(condition), how.path("required").asBoolean(true)));
-            });
+        .forEach((other, how) -> {
+          String condition =
+              how.path("condition").asText("service_started").toUpperCase(Locale.ROOT);
+          all.put(
+              other,
+              new Dependency(
+                  other, Condition.valueOf(condition), how.path("required").asBoolean(true)));
+        });
     return List.copyOf(all.values());
   }
 

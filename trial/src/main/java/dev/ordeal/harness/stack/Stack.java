@@ -57,18 +57,15 @@ public record Stack(List<ComposeService> services) {
     return services.stream()
         .filter(each -> each.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    where + ": " + Nearest.unknown("service", name, names())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(where + ": " + Nearest.unknown("service", name, names())));
   }
 
   public List<Replica> replicas() {
     return services.stream()
-        .flatMap(
-            service ->
-                IntStream.rangeClosed(1, service.replicas())
-                    .mapToObj(number -> new Replica(service, number)))
+        .flatMap(service ->
+            IntStream.rangeClosed(1, service.replicas())
+                .mapToObj(number -> new Replica(service, number)))
         .toList();
   }
 
@@ -91,12 +88,11 @@ public record Stack(List<ComposeService> services) {
   /** Returns the services that are named like a migration, and show no sign of being a server. */
   public List<String> likelyJobs() {
     return services.stream()
-        .filter(
-            each ->
-                JOB.matcher(each.name()).matches()
-                    && !each.restartPolicy().afterSuccess()
-                    && each.ports().isEmpty()
-                    && each.health().test().isEmpty())
+        .filter(each ->
+            JOB.matcher(each.name()).matches()
+                && !each.restartPolicy().afterSuccess()
+                && each.ports().isEmpty()
+                && each.health().test().isEmpty())
         .map(ComposeService::name)
         .toList();
   }
@@ -140,12 +136,11 @@ public record Stack(List<ComposeService> services) {
   /** Returns the services that look as if they only run tests. */
   public List<String> tests() {
     return services.stream()
-        .filter(
-            each ->
-                isNameOfTests(each.name())
-                    && !hasDependents(each.name())
-                    && !each.restartPolicy().afterSuccess()
-                    && each.ports().isEmpty())
+        .filter(each ->
+            isNameOfTests(each.name())
+                && !hasDependents(each.name())
+                && !each.restartPolicy().afterSuccess()
+                && each.ports().isEmpty())
         .map(ComposeService::name)
         .toList();
   }
@@ -160,11 +155,8 @@ public record Stack(List<ComposeService> services) {
       String image, List<ComposeService> candidates, Function<ComposeService, String> imageOf) {
     List<ComposeService> named =
         candidates.stream()
-            .filter(
-                each ->
-                    each.text("image")
-                        .map(Stack::repository)
-                        .equals(Optional.of(repository(image))))
+            .filter(each ->
+                each.text("image").map(Stack::repository).equals(Optional.of(repository(image))))
             .toList();
     if (named.isEmpty() && candidates.stream().map(imageOf).distinct().count() > 1) {
       throw new IllegalArgumentException(
@@ -185,9 +177,8 @@ public record Stack(List<ComposeService> services) {
    */
   public boolean lendsNamespace(String service) {
     return services.stream()
-        .anyMatch(
-            other ->
-                Stream.of("network_mode", "pid", "ipc")
-                    .anyMatch(key -> other.text(key).equals(Optional.of("service:" + service))));
+        .anyMatch(other ->
+            Stream.of("network_mode", "pid", "ipc")
+                .anyMatch(key -> other.text(key).equals(Optional.of("service:" + service))));
   }
 }

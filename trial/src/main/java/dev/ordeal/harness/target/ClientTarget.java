@@ -61,13 +61,12 @@ public record ClientTarget(
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
     HostPort address = view.address(PORT);
-    return Probe.ask(
-        () -> {
-          try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
-            return true;
-          }
-        });
+    return Probe.ask(() -> {
+      try (Socket socket = new Socket()) {
+        socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+        return true;
+      }
+    });
   }
 
   @Override

@@ -46,10 +46,9 @@ public record HostAccess(
     lines = new TreeMap<>(lines);
     lines
         .entrySet()
-        .removeIf(
-            each ->
-                !(SETTINGS.contains(each.getKey()) || StackSettings.isAction(each.getKey()))
-                    || isInService(each.getValue()));
+        .removeIf(each ->
+            !(SETTINGS.contains(each.getKey()) || StackSettings.isAction(each.getKey()))
+                || isInService(each.getValue()));
     // The tests may print their own command line.
     Secrets.learn(tests);
     lines.values().forEach(line -> Secrets.learn(List.of(line)));

@@ -44,16 +44,15 @@ public final class JavaImage {
   static Image adding(Image base, ClassPath classPath) {
     Map<String, Path> context = new LinkedHashMap<>(base.context());
     names(classPath.entries())
-        .forEach(
-            (name, entry) -> {
-              if (Files.isDirectory(entry)) {
-                for (Path file : filesBelow(entry)) {
-                  context.put(CONTEXT + name + "/" + entry.relativize(file), file);
-                }
-              } else if (!isWildcard(entry)) {
-                context.put(CONTEXT + name, entry);
-              }
-            });
+        .forEach((name, entry) -> {
+          if (Files.isDirectory(entry)) {
+            for (Path file : filesBelow(entry)) {
+              context.put(CONTEXT + name + "/" + entry.relativize(file), file);
+            }
+          } else if (!isWildcard(entry)) {
+            context.put(CONTEXT + name, entry);
+          }
+        });
     return new Image(
         base.tag(), base.dockerfile() + "COPY " + CONTEXT + " " + DIRECTORY + "\n", context);
   }

@@ -52,15 +52,9 @@ public final class JsonHttp implements AutoCloseable {
   public JsonNode post(String path, Object body)
       throws IOException, RefusedException, InterruptedException {
     String text = json.writeValueAsString(body);
-    return send(
-        () ->
-            SingleRequest.to(
-                uri(path),
-                "POST",
-                Map.of("Content-Type", "application/json"),
-                text,
-                CONNECT,
-                ANSWER));
+    return send(() ->
+        SingleRequest.to(
+            uri(path), "POST", Map.of("Content-Type", "application/json"), text, CONNECT, ANSWER));
   }
 
   private URI uri(String path) {

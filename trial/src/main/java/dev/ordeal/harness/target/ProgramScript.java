@@ -78,9 +78,8 @@ public final class ProgramScript {
   static String of(List<Launch.Program> programs) {
     String cases =
         programs.stream()
-            .map(
-                each ->
-                    "    %s) exec setsid %s ;;\n".formatted(each.name(), inShell(each.command())))
+            .map(each ->
+                "    %s) exec setsid %s ;;\n".formatted(each.name(), inShell(each.command())))
             .collect(Collectors.joining());
     String names = programs.stream().map(Launch.Program::name).collect(Collectors.joining(" "));
     return SCRIPT.formatted(cases, names);

@@ -39,11 +39,9 @@ record Roles(List<Role> all) {
     return all.stream()
         .filter(role -> role.nodeNames().contains(node))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown node '%s' (available: %s)"
-                        .formatted(node, String.join(" ", nodes()))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown node '%s' (available: %s)".formatted(node, String.join(" ", nodes()))));
   }
 
   List<Port> ports() {
@@ -75,14 +73,13 @@ record Roles(List<Role> all) {
         .filter(port -> port.name().equals(name))
         .map(port -> shared(port).name())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "role %s has no port '%s' (available: %s)"
-                        .formatted(
-                            role.name(),
-                            name,
-                            String.join(", ", ports.stream().map(Port::name).toList()))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "role %s has no port '%s' (available: %s)"
+                    .formatted(
+                        role.name(),
+                        name,
+                        String.join(", ", ports.stream().map(Port::name).toList()))));
   }
 
   /** Returns what the role of the view's node sees: its own nodes and ports. */
@@ -120,11 +117,10 @@ record Roles(List<Role> all) {
   static Map<String, String> leaders(Role role, Map<String, String> seen) {
     List<String> usual = role.target().nodeNames(role.nodes());
     Map<String, String> leaders = new LinkedHashMap<>();
-    seen.forEach(
-        (group, node) ->
-            leaders.put(
-                role.name() + " " + group,
-                usual.contains(node) ? role.nodeNames().get(usual.indexOf(node)) : node));
+    seen.forEach((group, node) ->
+        leaders.put(
+            role.name() + " " + group,
+            usual.contains(node) ? role.nodeNames().get(usual.indexOf(node)) : node));
     return leaders;
   }
 }

@@ -230,15 +230,14 @@ public final class Server implements SearchableTarget {
 
   /** Puts a program on its PATH; if the machine lacks it, the start fails and names the package. */
   public Server needing(String program, String debianPackage) {
-    return launched(
-        each -> {
-          if (!isInstalled(program)) {
-            throw new IllegalArgumentException(
-                "the program %s is not installed: on Debian, run 'apt-get install %s'"
-                    .formatted(program, debianPackage));
-          }
-          return each.environment(ProgramPath.VARIABLE, ProgramPath.finding(List.of(program)));
-        });
+    return launched(each -> {
+      if (!isInstalled(program)) {
+        throw new IllegalArgumentException(
+            "the program %s is not installed: on Debian, run 'apt-get install %s'"
+                .formatted(program, debianPackage));
+      }
+      return each.environment(ProgramPath.VARIABLE, ProgramPath.finding(List.of(program)));
+    });
   }
 
   /** Returns whether {@link #needing} would find a program. */
@@ -308,20 +307,19 @@ public final class Server implements SearchableTarget {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          for (Port port : RoleTarget.clientPorts(this, view.node())) {
-            HostPort address = view.address(port.name());
-            try (Socket socket = new Socket()) {
-              socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
-              if (!greeting.equals(Greeting.NONE) && !greeting.isAnswered(socket)) {
-                throw new IOException("its answer does not begin with " + greeting.answer());
-              }
-            } catch (IOException e) {
-              throw new IOException("port " + port.number() + ": " + e.getMessage(), e);
-            }
+    return Probe.ask(() -> {
+      for (Port port : RoleTarget.clientPorts(this, view.node())) {
+        HostPort address = view.address(port.name());
+        try (Socket socket = new Socket()) {
+          socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+          if (!greeting.equals(Greeting.NONE) && !greeting.isAnswered(socket)) {
+            throw new IOException("its answer does not begin with " + greeting.answer());
           }
-          return true;
-        });
+        } catch (IOException e) {
+          throw new IOException("port " + port.number() + ": " + e.getMessage(), e);
+        }
+      }
+      return true;
+    });
   }
 }

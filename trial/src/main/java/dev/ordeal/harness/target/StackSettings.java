@@ -70,20 +70,19 @@ public final class StackSettings {
       Settings own, HostAccess host, BiPredicate<String, String> keepsRunning) {
     SortedMap<String, TestSuite.Check> actions = new TreeMap<>();
     own.toJson()
-        .forEach(
-            (setting, line) -> {
-              if (isAction(setting)) {
-                String name = setting.substring(OF_ACTIONS.length());
-                if (!name.matches("[a-z][a-z0-9-]{0,29}")
-                    || line.toString().isBlank()
-                    || host.lines().getOrDefault(setting, name).isBlank()) {
-                  throw new IllegalArgumentException(
-                      setting
-                          + ": expected a name in lower case and a command, as in --set 'action:switchover=db: sh /switch.sh'");
-                }
-                actions.put(name, command(action(setting), line.toString(), host, keepsRunning));
-              }
-            });
+        .forEach((setting, line) -> {
+          if (isAction(setting)) {
+            String name = setting.substring(OF_ACTIONS.length());
+            if (!name.matches("[a-z][a-z0-9-]{0,29}")
+                || line.toString().isBlank()
+                || host.lines().getOrDefault(setting, name).isBlank()) {
+              throw new IllegalArgumentException(
+                  setting
+                      + ": expected a name in lower case and a command, as in --set 'action:switchover=db: sh /switch.sh'");
+            }
+            actions.put(name, command(action(setting), line.toString(), host, keepsRunning));
+          }
+        });
     return actions;
   }
 
@@ -132,13 +131,12 @@ public final class StackSettings {
           "to look for lost work, set write, and either list or read");
     }
     return tests
-        .orElseGet(
-            () ->
-                new TestSuite(
-                    List.of(write.orElseThrow()),
-                    Optional.empty(),
-                    false,
-                    "there are no tests, so the stack counts as recovered once it accepts items again"))
+        .orElseGet(() ->
+            new TestSuite(
+                List.of(write.orElseThrow()),
+                Optional.empty(),
+                false,
+                "there are no tests, so the stack counts as recovered once it accepts items again"))
         .with(
             command.apply(SETUP),
             write.map(

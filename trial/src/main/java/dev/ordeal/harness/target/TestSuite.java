@@ -148,9 +148,8 @@ public record TestSuite(
     }
     return setup
         .filter(missing::equals)
-        .map(
-            any ->
-                "its set-up ran on the host, and a scenario runs nothing there by itself: add --set setup=COMMAND");
+        .map(any ->
+            "its set-up ran on the host, and a scenario runs nothing there by itself: add --set setup=COMMAND");
   }
 
   /** Returns whether tests on the host judge the stack, and not only its items. */

@@ -21,10 +21,9 @@ public interface TransactionalTarget extends Target {
     return TargetAbilities.of(target)
         .find(TransactionalTarget.class)
         .flatMap(TransactionalTarget::promisedLevel)
-        .filter(
-            any ->
-                workload.settings().find(LEVEL).isPresent()
-                    && TransactionWorkloads.contains(workload.name()))
+        .filter(any ->
+            workload.settings().find(LEVEL).isPresent()
+                && TransactionWorkloads.contains(workload.name()))
         .map(level -> workload.with(workload.settings().parse(LEVEL, level)));
   }
 }

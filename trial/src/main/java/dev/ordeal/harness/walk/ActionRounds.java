@@ -35,13 +35,12 @@ final class ActionRounds {
 
   private List<String> candidates(String kind) {
     return members().stream()
-        .filter(
-            node ->
-                switch (kind) {
-                  case ActionFault.UPGRADE -> !position.upgraded().contains(node);
-                  case ActionFault.ROLLBACK -> position.upgraded().contains(node);
-                  default -> true;
-                })
+        .filter(node ->
+            switch (kind) {
+              case ActionFault.UPGRADE -> !position.upgraded().contains(node);
+              case ActionFault.ROLLBACK -> position.upgraded().contains(node);
+              default -> true;
+            })
         .toList();
   }
 
@@ -67,13 +66,12 @@ final class ActionRounds {
           position
               .changing()
               .map(node -> around(members(), new WalkStep.Operate(Procedure.ADD, List.of(node))))
-              .orElseGet(
-                  () ->
-                      around(
-                          inWithSpare(order.get(0)),
-                          new WalkStep.Operate(
-                              draw.oneIn(2) ? Procedure.REMOVE : Procedure.REPLACE,
-                              order.subList(0, 1))));
+              .orElseGet(() ->
+                  around(
+                      inWithSpare(order.get(0)),
+                      new WalkStep.Operate(
+                          draw.oneIn(2) ? Procedure.REMOVE : Procedure.REPLACE,
+                          order.subList(0, 1))));
       default -> {
         List<String> in =
             position.hasQuorum(position.in(), walk.groups()) && draw.oneIn(2)

@@ -113,11 +113,10 @@ public final class InjectionText {
     if (value instanceof List<?> list) {
       list.forEach(each -> names.add(each.toString()));
     } else if (value instanceof Map<?, ?> map) {
-      map.forEach(
-          (receiver, senders) -> {
-            names.add(receiver.toString());
-            names.addAll(names(senders));
-          });
+      map.forEach((receiver, senders) -> {
+        names.add(receiver.toString());
+        names.addAll(names(senders));
+      });
     }
     return names;
   }

@@ -80,11 +80,10 @@ public record OfferedActions(Target target, List<String> nodes) {
                       : "it names no next version"));
       case ActionFault.ROLLBACK ->
           refusal(ActionFault.UPGRADE)
-              .or(
-                  () ->
-                      unless(
-                          upgradable().filter(UpgradableTarget::rollsBack).isPresent(),
-                          lacks + "this upgrade has no way back"));
+              .or(() ->
+                  unless(
+                      upgradable().filter(UpgradableTarget::rollsBack).isPresent(),
+                      lacks + "this upgrade has no way back"));
       case ActionFault.MEMBERS -> whyMembersStay().flatMap(why -> unless(false, lacks + why));
       default ->
           tasks().isEmpty()

@@ -24,12 +24,11 @@ public record ProbeSteps(List<WalkStep> steps) implements Walk {
     AtomicInteger losses = new AtomicInteger();
     return () ->
         all.next()
-            .filter(
-                step ->
-                    !(step instanceof WalkStep.Out)
-                        || position.in().size() < nodes
-                        || losses.getAndIncrement() == 0
-                        || position.cost() < COST_MAX);
+            .filter(step ->
+                !(step instanceof WalkStep.Out)
+                    || position.in().size() < nodes
+                    || losses.getAndIncrement() == 0
+                    || position.cost() < COST_MAX);
   }
 
   /**

@@ -65,22 +65,20 @@ final class StepDraw {
    * @param isLate whether a kind that comes only now is rare, so that no search could aim at it
    */
   WalkStep aimed(List<String> nodes, Predicate<EventKind> among, boolean isLate) {
-    return new WalkStep.Aimed(
-        (node, event, isFirstOfKind) -> {
-          if (struck.contains(event) || !nodes.contains(node) || !among.test(event.kind())) {
-            return Optional.empty();
-          }
-          Optional<Way> way =
-              isLate && isFirstOfKind && oneIn(2) ? Optional.of(restartIfAny()) : aims.at(event);
-          if (way.filter(allowed::contains).isEmpty() || !position.in().contains(node)) {
-            return Optional.empty();
-          }
-          struck.add(event);
-          boolean isAlone = way.get().isOfDisk() || !oneIn(aims.sweeps() ? 5 : 2);
-          strike =
-              Optional.of(new WalkStep.Out(way.get(), isAlone ? List.of(node) : position.in()));
-          return strike;
-        });
+    return new WalkStep.Aimed((node, event, isFirstOfKind) -> {
+      if (struck.contains(event) || !nodes.contains(node) || !among.test(event.kind())) {
+        return Optional.empty();
+      }
+      Optional<Way> way =
+          isLate && isFirstOfKind && oneIn(2) ? Optional.of(restartIfAny()) : aims.at(event);
+      if (way.filter(allowed::contains).isEmpty() || !position.in().contains(node)) {
+        return Optional.empty();
+      }
+      struck.add(event);
+      boolean isAlone = way.get().isOfDisk() || !oneIn(aims.sweeps() ? 5 : 2);
+      strike = Optional.of(new WalkStep.Out(way.get(), isAlone ? List.of(node) : position.in()));
+      return strike;
+    });
   }
 
   boolean has(Way way) {

@@ -40,7 +40,8 @@ class HistoryAssertTests {
             invalid: Stale read: n1 found k0 empty at 3.000 s, 2.00 s after 1 had been written.
             Key k0: process 0 read nothing (2.000–3.000 s, n1), but the register held 1 all that time. \
             It had held 1 since write 1 (process 0, 0.000–1.000 s, n1). No concurrent operation makes \
-            the register hold nothing.""");
+            the register hold nothing.\
+            """);
   }
 
   @Test
@@ -51,7 +52,8 @@ class HistoryAssertTests {
             """
 
             Expecting the history not to be linearizable as cas-register, but it is
-            valid: Linearizable: 2 operations on 1 key.""");
+            valid: Linearizable: 2 operations on 1 key.\
+            """);
   }
 
   @Test
@@ -77,7 +79,8 @@ class HistoryAssertTests {
             """
 
             Expecting the history to hold a cas that is ok, but it holds
-              cas fail: 1, read ok: 2""");
+              cas fail: 1, read ok: 2\
+            """);
     assertThatThrownBy(() -> assertThat(EMPTY).hasOperation("cas", Call.Outcome.OK))
         .hasMessageEndingWith("but it holds\n  no operation at all");
   }
@@ -91,13 +94,15 @@ class HistoryAssertTests {
             """
 
             Expecting the history to hold a fault kill that was observed, but it holds
-              kill one: n1: begun refused (n1 it still answers), healed installed""");
+              kill one: n1: begun refused (n1 it still answers), healed installed\
+            """);
     assertThatThrownBy(() -> assertThat(refused).hasOnlyObservedFaults())
         .hasMessage(
             """
 
             Expecting every fault to have been observed, begun and healed, but not so
-              kill one: n1: begun refused (n1 it still answers), healed installed""");
+              kill one: n1: begun refused (n1 it still answers), healed installed\
+            """);
     assertThatThrownBy(() -> assertThat(EMPTY).hasFault("kill"))
         .hasMessageEndingWith("but it holds\n  no fault at all");
   }

@@ -47,7 +47,8 @@ class VerdictAssertTests {
             invalid: Stale read: n1 found k0 empty at 3.000 s, 2.00 s after 1 had been written.
             Key k0: process 0 read nothing (2.000–3.000 s, n1), but the register held 1 all that time. \
             It had held 1 since write 1 (process 0, 0.000–1.000 s, n1). No concurrent operation makes \
-            the register hold nothing.""");
+            the register hold nothing.\
+            """);
   }
 
   @Test
@@ -57,13 +58,15 @@ class VerdictAssertTests {
             """
 
             Expecting the verdict to be valid, but it is
-            unknown: the time of 60 s is over""");
+            unknown: the time of 60 s is over\
+            """);
     assertThatThrownBy(() -> assertThat(UNKNOWN).isInvalid())
         .hasMessage(
             """
 
             Expecting the verdict to be invalid, but it is
-            unknown: the time of 60 s is over""");
+            unknown: the time of 60 s is over\
+            """);
   }
 
   @Test
@@ -73,13 +76,15 @@ class VerdictAssertTests {
             """
 
             Expecting the verdict to be invalid, but it is
-            valid: Linearizable: 2 operations on 1 key.""");
+            valid: Linearizable: 2 operations on 1 key.\
+            """);
     assertThatThrownBy(() -> assertThat(FRESH).isUnknownBecause("time"))
         .hasMessage(
             """
 
             Expecting the verdict to be unknown, but it is
-            valid: Linearizable: 2 operations on 1 key.""");
+            valid: Linearizable: 2 operations on 1 key.\
+            """);
   }
 
   @Test
@@ -91,7 +96,8 @@ class VerdictAssertTests {
             Expecting the verdict's reason to contain
               "memory"
             but the verdict is
-            unknown: the time of 60 s is over""");
+            unknown: the time of 60 s is over\
+            """);
   }
 
   @Test
@@ -111,7 +117,8 @@ class VerdictAssertTests {
             """
 
             Expecting the verdict to be about linearizability, but it was judged by stats alone. It is
-            %s"""
+            %s\
+            """
                 .formatted("valid: " + stats.reason()));
     assertThatThrownBy(() -> assertThat(new Verdict.Valid("all is well")).isLinearizable())
         .hasMessageContaining("judged by a checker without a name alone");
@@ -146,7 +153,8 @@ class VerdictAssertTests {
             """
 
             Expecting the history not to be linearizable, but that is not why the verdict is
-            invalid: Invariant violated (I08) at 1.000 s: n1 sent early. Clients saw nothing wrong: Linearizable: 2 operations on 1 key.""");
+            invalid: Invariant violated (I08) at 1.000 s: n1 sent early. Clients saw nothing wrong: Linearizable: 2 operations on 1 key.\
+            """);
   }
 
   @Test

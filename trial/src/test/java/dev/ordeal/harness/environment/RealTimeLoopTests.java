@@ -44,13 +44,12 @@ class RealTimeLoopTests {
   void takes_tasks_from_other_threads_and_runs_them_in_its_own() throws Exception {
     List<Thread> ranIn = new ArrayList<>();
     Thread other =
-        new Thread(
-            () -> {
-              for (int i = 0; i < 1_000; i++) {
-                loop.execute(() -> ranIn.add(Thread.currentThread()));
-              }
-              loop.execute(loop::stop);
-            });
+        new Thread(() -> {
+          for (int i = 0; i < 1_000; i++) {
+            loop.execute(() -> ranIn.add(Thread.currentThread()));
+          }
+          loop.execute(loop::stop);
+        });
     other.start();
 
     loop.run();
@@ -112,10 +111,9 @@ class RealTimeLoopTests {
 
   @Test
   void what_a_task_throws_ends_the_loop() {
-    loop.execute(
-        () -> {
-          throw new IllegalStateException("broken");
-        });
+    loop.execute(() -> {
+      throw new IllegalStateException("broken");
+    });
 
     assertThatThrownBy(loop::run).isInstanceOf(IllegalStateException.class).hasMessage("broken");
   }

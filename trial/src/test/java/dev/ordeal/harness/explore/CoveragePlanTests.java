@@ -107,9 +107,8 @@ class CoveragePlanTests {
   @Test
   void a_walk_of_elections_writes_each_key_once() {
     assertThat(IntStream.range(1, 20).mapToObj(seed -> SeedPath.parse("e" + seed).plan(space)))
-        .allSatisfy(
-            plan ->
-                assertThat(plan.workload().settings().toJson()).containsEntry("ops-per-key", 1));
+        .allSatisfy(plan ->
+            assertThat(plan.workload().settings().toJson()).containsEntry("ops-per-key", 1));
   }
 
   @Test
@@ -125,12 +124,11 @@ class CoveragePlanTests {
     assertThat(trials(DrawnSettingsTests.space("kill,delay"), 1))
         .filteredOn(path -> path.kind() == SeedPath.Kind.ELECTIONS)
         .hasSizeGreaterThan(6)
-        .map(
-            path ->
-                SeedPath.parse(path.toString())
-                    .plan(DrawnSettingsTests.space("kill,delay"))
-                    .nemesis()
-                    .text())
+        .map(path ->
+            SeedPath.parse(path.toString())
+                .plan(DrawnSettingsTests.space("kill,delay"))
+                .nemesis()
+                .text())
         .containsOnly("walk:elections,kill,delay");
     assertThat(trials(space.withNodes(2), 1))
         .map(SeedPath::kind)
@@ -247,10 +245,9 @@ class CoveragePlanTests {
       tried.addAll(
           plan.learn(
               EVENTS.stream()
-                  .map(
-                      each ->
-                          new RoleEvent.Seen(
-                              each, true, struck.contains(each) ? List.of(Way.KILL) : List.of()))
+                  .map(each ->
+                      new RoleEvent.Seen(
+                          each, true, struck.contains(each) ? List.of(Way.KILL) : List.of()))
                   .toList()));
       SeedPath walk = SeedPath.ofWalk(seed);
       String name = plan.aim(walk, walk.plan(kills), true, isOwn, isAvoided).toString();

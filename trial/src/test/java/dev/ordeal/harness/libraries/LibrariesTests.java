@@ -53,11 +53,10 @@ class LibrariesTests {
   static Stream<Arguments> cases() {
     List<String> chosen = List.of(System.getProperty("ordeal.suites", "").split(",", -1));
     return Stream.of(Library.values())
-        .flatMap(
-            library ->
-                IntStream.rangeClosed(1, library.parts())
-                    .filter(part -> chosen.stream().anyMatch((library + "-" + part)::startsWith))
-                    .mapToObj(part -> Arguments.of(library, part)));
+        .flatMap(library ->
+            IntStream.rangeClosed(1, library.parts())
+                .filter(part -> chosen.stream().anyMatch((library + "-" + part)::startsWith))
+                .mapToObj(part -> Arguments.of(library, part)));
   }
 
   @ParameterizedTest(name = "{0}-{1}")
@@ -127,11 +126,10 @@ class LibrariesTests {
 
   private static List<Failure> failures(Map<Mode, List<Outcome>> simulated) {
     List<Failure> failures = new ArrayList<>();
-    simulated.forEach(
-        (mode, outcomes) ->
-            outcomes.stream()
-                .filter(each -> each.status() != Status.PASSED)
-                .forEach(each -> failures.add(new Failure(mode, each))));
+    simulated.forEach((mode, outcomes) ->
+        outcomes.stream()
+            .filter(each -> each.status() != Status.PASSED)
+            .forEach(each -> failures.add(new Failure(mode, each))));
     return failures;
   }
 

@@ -94,19 +94,16 @@ class EvidenceTests {
     List<LogEntry> log =
         LongStream.range(0, 100)
             .boxed()
-            .flatMap(
-                time ->
-                    Stream.of(
-                        new LogEntry(time, "served request " + time),
-                        new LogEntry(
-                            time,
-                            time < 10
-                                ? ""
-                                : time < 40
-                                    ? "replaying segment " + time
-                                    : time < 97
-                                        ? "org: unexpected end of JSON input"
-                                        : "checkpoint")))
+            .flatMap(time ->
+                Stream.of(
+                    new LogEntry(time, "served request " + time),
+                    new LogEntry(
+                        time,
+                        time < 10
+                            ? ""
+                            : time < 40
+                                ? "replaying segment " + time
+                                : time < 97 ? "org: unexpected end of JSON input" : "checkpoint")))
             .toList();
 
     assertThat(NewErrors.in(log, 10, 100))

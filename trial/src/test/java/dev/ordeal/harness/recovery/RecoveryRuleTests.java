@@ -109,9 +109,8 @@ class RecoveryRuleTests {
   void a_stack_that_fails_a_third_of_its_runs_is_caught() {
     long caught =
         IntStream.range(0, 1_000)
-            .filter(
-                cell ->
-                    new MadeUp(stack -> random.nextInt(3) > 0).judge().outcome() == Outcome.BROKEN)
+            .filter(cell ->
+                new MadeUp(stack -> random.nextInt(3) > 0).judge().outcome() == Outcome.BROKEN)
             .count();
 
     assertThat(caught).isGreaterThanOrEqualTo(950);
@@ -140,10 +139,9 @@ class RecoveryRuleTests {
   @Test
   void no_service_gets_the_credit_for_the_end_of_a_longer_back_off() {
     LongStream.range(360, 700)
-        .forEach(
-            seconds ->
-                assertThat(new MadeUp(stack -> stack.seconds() >= seconds).judge().words())
-                    .doesNotContain("was restarted"));
+        .forEach(seconds ->
+            assertThat(new MadeUp(stack -> stack.seconds() >= seconds).judge().words())
+                .doesNotContain("was restarted"));
   }
 
   @Test
@@ -165,15 +163,13 @@ class RecoveryRuleTests {
     long blamed =
         IntStream.range(0, 500)
             .filter(search -> flaky.get().control(WalkStep.WatchSuite.USUAL).outcome().isPass())
-            .filter(
-                search ->
-                    Stream.generate(flaky)
-                        .limit(50)
-                        .map(MadeUp::judge)
-                        .anyMatch(
-                            cell ->
-                                cell.outcome() == Outcome.BROKEN
-                                    && flaky.get().control(cell.control()).outcome().isPass()))
+            .filter(search ->
+                Stream.generate(flaky)
+                    .limit(50)
+                    .map(MadeUp::judge)
+                    .anyMatch(cell ->
+                        cell.outcome() == Outcome.BROKEN
+                            && flaky.get().control(cell.control()).outcome().isPass()))
             .count();
 
     assertThat(blamed).isLessThan(5);

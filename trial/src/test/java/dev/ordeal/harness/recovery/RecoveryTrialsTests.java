@@ -23,17 +23,15 @@ class RecoveryTrialsTests {
         new RecoveryTrials(
             SERVICES,
             Stream.of(ServiceFault.values())
-                .flatMap(
-                    fault ->
-                        SERVICES.stream()
-                            .map(
-                                each ->
-                                    new RecoveryTrials.Cell(
-                                        each,
-                                        fault,
-                                        OptionalInt.empty(),
-                                        Optional.of("switchover")
-                                            .filter(any -> fault == ServiceFault.ACTION))))
+                .flatMap(fault ->
+                    SERVICES.stream()
+                        .map(each ->
+                            new RecoveryTrials.Cell(
+                                each,
+                                fault,
+                                OptionalInt.empty(),
+                                Optional.of("switchover")
+                                    .filter(any -> fault == ServiceFault.ACTION))))
                 .toList(),
             List.of());
     return ((ProbeSteps) trials.amidRequests(number, List.of("n1")))

@@ -19,11 +19,10 @@ class LaunchedClusterTests {
     List<String> calls = new ArrayList<>();
     List<String> said = new ArrayList<>();
     Deployment gone =
-        deployment(
-            method -> {
-              calls.add(method);
-              throw new IllegalStateException("no such socket");
-            });
+        deployment(method -> {
+          calls.add(method);
+          throw new IllegalStateException("no such socket");
+        });
     TrialListener listener =
         new TrialListener() {
           @Override

@@ -31,12 +31,12 @@ class ActionStepTests {
       delimiter = '|',
       textBlock =
           """
-    maintain n1          | expected a task and a node
-    maintain members n1  | expected a task and a node
-    remove n4            | unknown node 'n4'
-    at 1s: upgrade n1    | expected a line such as
-    action {"verb":"erase","kind":"members","nodes":["n1"]} | expected a line such as 'action switchover'
-    """)
+          maintain n1          | expected a task and a node
+          maintain members n1  | expected a task and a node
+          remove n4            | unknown node 'n4'
+          at 1s: upgrade n1    | expected a line such as
+          action {"verb":"erase","kind":"members","nodes":["n1"]} | expected a line such as 'action switchover'
+          """)
   void a_wrong_step_is_refused(String line, String why) {
     assertThatThrownBy(() -> StepText.read(line, NODES)).hasMessageContaining(why);
   }

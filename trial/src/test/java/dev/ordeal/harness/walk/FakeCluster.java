@@ -60,11 +60,10 @@ final class FakeCluster implements Walk.Position {
     for (String node : in) {
       for (EventKind kind : kinds) {
         trap =
-            trap.or(
-                () ->
-                    to.choice()
-                        .at(node, new RoleEvent(kind, node.equals("n2")), false)
-                        .map(fault -> new WalkStep.AtEvent(node, kind, 1, fault)));
+            trap.or(() ->
+                to.choice()
+                    .at(node, new RoleEvent(kind, node.equals("n2")), false)
+                    .map(fault -> new WalkStep.AtEvent(node, kind, 1, fault)));
       }
     }
   }

@@ -18,14 +18,14 @@ class SuccessionTests {
       delimiter = '|',
       textBlock =
           """
-    votes in flight        | await-election (n.) n.;hop;cut \\1;
-    a voter restarts       | await-election (n.) (n.);hop;hop;cut \\1;write \\1: k1 7;(send write \\1;(wait[^;]*;)?)+(pause \\1;)?delay[^;]*;kill \\2;
-    a simultaneous start   | kill (n. n.);back \\1;hop;await-election
-    a read in a takeover   | await-election (n.) n.;hop;delay[^;]*;await-read \\1 n.;
-    a paused lone leader   | cut (n.);write \\1: k1 7;[^p]*send write \\1;pause \\1;
-    a read during a pause  | pause (n.);((?!back[^;]*\\1).)*;write n.;read \\1;
-    uncommitted writes     | cut (n.);write \\1: k1 7;(send write \\1;){6}wait 0.005s;(send write \\1;){6}
-    """)
+          votes in flight        | await-election (n.) n.;hop;cut \\1;
+          a voter restarts       | await-election (n.) (n.);hop;hop;cut \\1;write \\1: k1 7;(send write \\1;(wait[^;]*;)?)+(pause \\1;)?delay[^;]*;kill \\2;
+          a simultaneous start   | kill (n. n.);back \\1;hop;await-election
+          a read in a takeover   | await-election (n.) n.;hop;delay[^;]*;await-read \\1 n.;
+          a paused lone leader   | cut (n.);write \\1: k1 7;[^p]*send write \\1;pause \\1;
+          a read during a pause  | pause (n.);((?!back[^;]*\\1).)*;write n.;read \\1;
+          uncommitted writes     | cut (n.);write \\1: k1 7;(send write \\1;){6}wait 0.005s;(send write \\1;){6}
+          """)
   void rounds_often_reach(String state, String steps) {
     assertThat(rounds("walk,kill,partition,pause,delay", Way.KILL, Way.CUT, Way.PAUSE))
         .as(state)

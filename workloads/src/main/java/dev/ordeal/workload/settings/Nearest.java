@@ -35,10 +35,9 @@ public final class Nearest {
     return available.stream()
         .filter(each -> word.length() <= 2 * each.length() + 2)
         .min(Comparator.comparingInt(each -> distance(given, lower(each))))
-        .filter(
-            each ->
-                distance(given, lower(each))
-                    <= Math.max(word.length(), each.length()) / LETTERS_PER_MISTAKE)
+        .filter(each ->
+            distance(given, lower(each))
+                <= Math.max(word.length(), each.length()) / LETTERS_PER_MISTAKE)
         .or(() -> partly.size() == 1 ? Optional.of(partly.get(0)) : Optional.empty());
   }
 

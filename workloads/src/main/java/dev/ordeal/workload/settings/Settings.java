@@ -164,13 +164,12 @@ public final class Settings {
 
   private Setting<?> named(String name) {
     return find(name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    values.isEmpty()
-                        ? "unknown setting '" + name + "' (there are no settings)"
-                        : Nearest.unknown(
-                            "setting", name, declared().stream().map(Setting::name).toList())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                values.isEmpty()
+                    ? "unknown setting '" + name + "' (there are no settings)"
+                    : Nearest.unknown(
+                        "setting", name, declared().stream().map(Setting::name).toList())));
   }
 
   /** Returns all values as JSON values, by name. */
@@ -183,12 +182,11 @@ public final class Settings {
   /** Returns the values that differ from their defaults as JSON values, by name. */
   public Map<String, Object> changes() {
     Map<String, Object> json = new LinkedHashMap<>();
-    values.forEach(
-        (setting, value) -> {
-          if (!value.equals(setting.standard())) {
-            json.put(setting.name(), json(setting, value));
-          }
-        });
+    values.forEach((setting, value) -> {
+      if (!value.equals(setting.standard())) {
+        json.put(setting.name(), json(setting, value));
+      }
+    });
     return json;
   }
 

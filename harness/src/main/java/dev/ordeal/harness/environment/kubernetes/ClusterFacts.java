@@ -83,11 +83,10 @@ final class ClusterFacts {
    */
   synchronized boolean mayExist(Optional<String> name, String namespace) {
     return namespaces.contains(namespace)
-        && name.flatMap(
-                text ->
-                    services
-                        .computeIfAbsent(namespace, this::servicesIn)
-                        .map(all -> all.stream().anyMatch(text::endsWith)))
+        && name.flatMap(text ->
+                services
+                    .computeIfAbsent(namespace, this::servicesIn)
+                    .map(all -> all.stream().anyMatch(text::endsWith)))
             .orElse(true);
   }
 

@@ -66,10 +66,9 @@ record ContainerKill(Kubectl kubectl, PodWaits waits, String helperImage) {
           "that needs sh and prlimit in its image, or the right to patch pods/ephemeralcontainers");
     }
     return Optional.of("its first process has outlived the kill")
-        .filter(
-            any ->
-                !waits.await(
-                    needsHelper ? HELPER : REPORT, pods -> ending(pod, victim, pods).isPresent()));
+        .filter(any ->
+            !waits.await(
+                needsHelper ? HELPER : REPORT, pods -> ending(pod, victim, pods).isPresent()));
   }
 
   private List<String> connectCommand(Pod pod) {

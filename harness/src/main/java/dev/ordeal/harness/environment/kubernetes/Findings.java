@@ -82,11 +82,10 @@ final class Findings {
     byProbes.stream()
         .map(Restarts.ByProbe::workload)
         .filter(faulted::contains)
-        .forEach(
-            each ->
-                caveat(
-                    "A probe restarted %s after its own fault. If it only starts slowly, it needs a startupProbe. Other copies can slow it down, and --threads 1 avoids that."
-                        .formatted(each.name())));
+        .forEach(each ->
+            caveat(
+                "A probe restarted %s after its own fault. If it only starts slowly, it needs a startupProbe. Other copies can slow it down, and --threads 1 avoids that."
+                    .formatted(each.name())));
     Seen seen =
         new Seen(
             faulted.stream().distinct().toList(),
@@ -133,10 +132,9 @@ final class Findings {
           byProbes.stream().filter(each -> each.workload().equals(workload)).toList();
       String probe = "containers[" + own.get(0).container() + "].livenessProbe";
       Stream<Line> quotes =
-          quoted(
-              event ->
-                  event.objectUid().equals(own.get(0).podUid())
-                      && List.of("Unhealthy", "Killing").contains(event.reason()));
+          quoted(event ->
+              event.objectUid().equals(own.get(0).podUid())
+                  && List.of("Unhealthy", "Killing").contains(event.reason()));
       return new Diagnosis(
           "%s is restarted by its liveness probe when %s".formatted(workload.name(), fault),
           "liveness probe of " + workload.name(),
@@ -167,19 +165,17 @@ final class Findings {
       }
       Stream<String> fields =
           faulted.stream()
-              .flatMap(
-                  workload ->
-                      switch (finding.symptom()) {
-                        case DROPPED_REQUESTS -> ofDroppedRequests(workload.manifest());
-                        case LOSES_EARLIER_DATA, LOST_WORK, NO_RESTART_HELPS ->
-                            ofLostData(workload.manifest());
-                        default -> Stream.empty();
-                      });
+              .flatMap(workload ->
+                  switch (finding.symptom()) {
+                    case DROPPED_REQUESTS -> ofDroppedRequests(workload.manifest());
+                    case LOSES_EARLIER_DATA, LOST_WORK, NO_RESTART_HELPS ->
+                        ofLostData(workload.manifest());
+                    default -> Stream.empty();
+                  });
       Stream<Line> quotes =
-          quoted(
-              event ->
-                  TELLING.contains(event.reason())
-                      && faulted.stream().anyMatch(each -> each.hasPodNamed(event.object())));
+          quoted(event ->
+              TELLING.contains(event.reason())
+                  && faulted.stream().anyMatch(each -> each.hasPodNamed(event.object())));
       return new Diagnosis(
           finding.title(),
           finding.group(),
@@ -225,10 +221,9 @@ final class Findings {
               .filter(each -> each.has("emptyDir"))
               .map(each -> each.path("name").asText())
               .reduce((some, next) -> some + ", " + next)
-              .map(
-                  names ->
-                      manifest.podField(
-                          "volumes[" + names + "].emptyDir goes with its pod: use a claim"))
+              .map(names ->
+                  manifest.podField(
+                      "volumes[" + names + "].emptyDir goes with its pod: use a claim"))
               .orElse(manifest.podField("volumes has no claim, so all files go with their pod")));
     }
 

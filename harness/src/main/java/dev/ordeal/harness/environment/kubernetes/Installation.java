@@ -30,11 +30,10 @@ record Installation(Kubectl kubectl, PodWaits waits, Duration limit, LaunchProgr
     // A hook often has a ConfigMap or Secret of its own, under the name of the later one.
     main.stream()
         .filter(each -> early.stream().map(Manifest::id).anyMatch(each.id()::equals))
-        .forEach(
-            each ->
-                kubectl
-                    .run("delete", each.kind(), each.name())
-                    .orThrow("delete the hook " + each.id()));
+        .forEach(each ->
+            kubectl
+                .run("delete", each.kind(), each.name())
+                .orThrow("delete the hook " + each.id()));
     kubectl.create(main);
     runHooks(of(all, Manifest.Phase.POST_INSTALL));
     await(main);
@@ -59,10 +58,9 @@ record Installation(Kubectl kubectl, PodWaits waits, Duration limit, LaunchProgr
 
   void await(List<Manifest> objects) {
     List<Manifest> open = new ArrayList<>(objects);
-    open.removeIf(
-        each ->
-            !each.is("Deployment", "StatefulSet", "Job", "Pod")
-                || each.json().at("/spec/suspend").asBoolean());
+    open.removeIf(each ->
+        !each.is("Deployment", "StatefulSet", "Job", "Pod")
+            || each.json().at("/spec/suspend").asBoolean());
     boolean hasStarted =
         waits.await(
             limit,
@@ -83,11 +81,10 @@ record Installation(Kubectl kubectl, PodWaits waits, Duration limit, LaunchProgr
 
   private static List<Pod> podsOf(Manifest manifest, List<Pod> pods) {
     return pods.stream()
-        .filter(
-            pod ->
-                manifest.is("Pod")
-                    ? pod.name().equals(manifest.name())
-                    : pod.owner().equals(manifest.id()))
+        .filter(pod ->
+            manifest.is("Pod")
+                ? pod.name().equals(manifest.name())
+                : pod.owner().equals(manifest.id()))
         .toList();
   }
 

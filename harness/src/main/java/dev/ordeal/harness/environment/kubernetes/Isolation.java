@@ -185,13 +185,12 @@ record Isolation(
       entries.add(",without:" + kind + (hasOthers ? "/" + each.manifest.name() : ""));
     }
     List<String> reasons = new ArrayList<>();
-    subjects.forEach(
-        (reason, some) ->
-            reasons.add(
-                some.remove(0)
-                    + " "
-                    + reason
-                    + (some.isEmpty() ? "" : " (also " + String.join(", ", some) + ")")));
+    subjects.forEach((reason, some) ->
+        reasons.add(
+            some.remove(0)
+                + " "
+                + reason
+                + (some.isEmpty() ? "" : " (also " + String.join(", ", some) + ")")));
     return "%s. To leave these objects out, end --kubernetes with %s"
         .formatted(String.join("; ", reasons), String.join("", entries));
   }
@@ -257,18 +256,16 @@ record Isolation(
     all.stream()
         .filter(each -> each.is("HorizontalPodAutoscaler"))
         .map(each -> each.json().path("spec"))
-        .filter(
-            spec ->
-                own.id()
-                    .equals(
-                        spec.at("/scaleTargetRef/kind").asText()
-                            + " "
-                            + spec.at("/scaleTargetRef/name").asText()))
-        .forEach(
-            spec ->
-                own.json()
-                    .withObjectProperty("spec")
-                    .put("replicas", spec.path("minReplicas").asInt(1)));
+        .filter(spec ->
+            own.id()
+                .equals(
+                    spec.at("/scaleTargetRef/kind").asText()
+                        + " "
+                        + spec.at("/scaleTargetRef/name").asText()))
+        .forEach(spec ->
+            own.json()
+                .withObjectProperty("spec")
+                .put("replicas", spec.path("minReplicas").asInt(1)));
     return own;
   }
 
@@ -340,14 +337,13 @@ record Isolation(
       claims.add(volume.at("/ephemeral/volumeClaimTemplate"));
       volume.properties().stream()
           .filter(each -> !OWN_VOLUMES.contains(each.getKey()) && !each.getValue().isNull())
-          .forEach(
-              each ->
-                  found.add(
-                      new Refusal(
-                          manifest,
-                          field,
-                          "is a volume of the type %s, which exists outside of the copy: use a claim or an emptyDir"
-                              .formatted(each.getKey()))));
+          .forEach(each ->
+              found.add(
+                  new Refusal(
+                      manifest,
+                      field,
+                      "is a volume of the type %s, which exists outside of the copy: use a claim or an emptyDir"
+                          .formatted(each.getKey()))));
       String claim = volume.at("/persistentVolumeClaim/claimName").asText();
       if (!claim.isEmpty()
           && wanted().stream()
@@ -366,14 +362,13 @@ record Isolation(
           // A claim without a class binds whichever existing volume fits.
           .filter(
               key -> key.equals("storageClassName") == spec.get(key).equals(TextNode.valueOf("")))
-          .forEach(
-              key ->
-                  found.add(
-                      new Refusal(
-                          manifest,
-                          manifest.id(),
-                          "claims an existing volume: remove %s, so that each copy gets a new one"
-                              .formatted(key))));
+          .forEach(key ->
+              found.add(
+                  new Refusal(
+                      manifest,
+                      manifest.id(),
+                      "claims an existing volume: remove %s, so that each copy gets a new one"
+                          .formatted(key))));
     }
     return found.build();
   }
@@ -403,9 +398,7 @@ record Isolation(
     }
     return fields
         .build()
-        .map(
-            field ->
-                new Refusal(
-                    manifest, manifest.podField(field), "gives access to the node: remove it"));
+        .map(field ->
+            new Refusal(manifest, manifest.podField(field), "gives access to the node: remove it"));
   }
 }

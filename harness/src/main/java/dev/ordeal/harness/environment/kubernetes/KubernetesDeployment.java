@@ -121,11 +121,10 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
     }
     all.stream()
         .filter(target::isTest)
-        .forEach(
-            each ->
-                containers.add(
-                    new Runner(
-                        each.name(), Optional.empty(), none -> new TestPod(kubectl, waits, each))));
+        .forEach(each ->
+            containers.add(
+                new Runner(
+                    each.name(), Optional.empty(), none -> new TestPod(kubectl, waits, each))));
   }
 
   /** Runs commands in a workload, or a Job's own command. */
@@ -253,16 +252,15 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
   /** Ends the trial without a verdict if the cluster fails, and so never completes the work. */
   private CompletionStage<Effect> inBackground(Supplier<Effect> work) {
     CompletableFuture<Effect> effect = new CompletableFuture<>();
-    Tool.THREADS.execute(
-        () -> {
-          try {
-            effect.complete(work.get());
-          } catch (ClusterException e) {
-            failure = Optional.of(e.getMessage());
-          } catch (RuntimeException e) {
-            effect.completeExceptionally(e);
-          }
-        });
+    Tool.THREADS.execute(() -> {
+      try {
+        effect.complete(work.get());
+      } catch (ClusterException e) {
+        failure = Optional.of(e.getMessage());
+      } catch (RuntimeException e) {
+        effect.completeExceptionally(e);
+      }
+    });
     return effect;
   }
 

@@ -78,11 +78,8 @@ final class KubernetesSettings {
         all.stream().filter(each -> each.is("Job", "CronJob", "Pod")).toList();
     List<Manifest> chosen =
         runnable.stream()
-            .filter(
-                each ->
-                    value.isEmpty()
-                        ? each.phase() == Manifest.Phase.TEST
-                        : each.name().equals(value))
+            .filter(each ->
+                value.isEmpty() ? each.phase() == Manifest.Phase.TEST : each.name().equals(value))
             .toList();
     if (chosen.isEmpty()) {
       throw new IllegalArgumentException(

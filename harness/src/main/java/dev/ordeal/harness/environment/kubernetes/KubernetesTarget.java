@@ -49,10 +49,9 @@ public final class KubernetesTarget implements RealStack {
     public Optional<Target> read(Map<String, Object> settings) {
       return Optional.of(settings)
           .filter(all -> all.containsKey(KubernetesSettings.FILES.name()))
-          .map(
-              all ->
-                  new KubernetesTarget(
-                      StackSettings.withActions(KubernetesSettings.NONE, all), HostAccess.NONE));
+          .map(all ->
+              new KubernetesTarget(
+                  StackSettings.withActions(KubernetesSettings.NONE, all), HostAccess.NONE));
     }
   }
 
@@ -81,10 +80,8 @@ public final class KubernetesTarget implements RealStack {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
     objects.stream()
-        .filter(
-            each ->
-                each.is("Deployment", "StatefulSet")
-                    && each.json().at("/spec/replicas").asInt(1) > 0)
+        .filter(each ->
+            each.is("Deployment", "StatefulSet") && each.json().at("/spec/replicas").asInt(1) > 0)
         .sorted(Comparator.comparing(Manifest::name))
         .forEach(each -> workloads.add(new Workload("n" + (workloads.size() + 1), each)));
     checkWorkloads();
@@ -243,12 +240,11 @@ public final class KubernetesTarget implements RealStack {
   public Map<String, String> nextImages() {
     Map<String, String> next = new TreeMap<>();
     upgradeTo()
-        .ifPresent(
-            image ->
-                servingNodes().stream()
-                    .map(this::workloadOf)
-                    .filter(each -> !each.containersWith(image).isEmpty())
-                    .forEach(each -> next.put(each.name(), image)));
+        .ifPresent(image ->
+            servingNodes().stream()
+                .map(this::workloadOf)
+                .filter(each -> !each.containersWith(image).isEmpty())
+                .forEach(each -> next.put(each.name(), image)));
     return next;
   }
 
@@ -350,16 +346,15 @@ public final class KubernetesTarget implements RealStack {
   @Override
   public List<Service> services() {
     return workloads.stream()
-        .map(
-            each ->
-                new Service(
-                    each.name(),
-                    List.of(each.node()),
-                    /* hasPeers= */ false,
-                    /* startsAtBoot= */ false,
-                    /* hasFixedAddress= */ false,
-                    List.of(),
-                    Set.of()))
+        .map(each ->
+            new Service(
+                each.name(),
+                List.of(each.node()),
+                /* hasPeers= */ false,
+                /* startsAtBoot= */ false,
+                /* hasFixedAddress= */ false,
+                List.of(),
+                Set.of()))
         .toList();
   }
 

@@ -37,11 +37,10 @@ final class LastingDisks {
     return kubectl
         .read("/api/v1/persistentvolumes/" + volume)
         .map(json -> json.at("/spec/persistentVolumeReclaimPolicy").asText())
-        .or(
-            () ->
-                kubectl
-                    .read("/apis/storage.k8s.io/v1/storageclasses/" + storageClass)
-                    .map(json -> json.path("reclaimPolicy").asText()));
+        .or(() ->
+            kubectl
+                .read("/apis/storage.k8s.io/v1/storageclasses/" + storageClass)
+                .map(json -> json.path("reclaimPolicy").asText()));
   }
 
   List<String> notes() {

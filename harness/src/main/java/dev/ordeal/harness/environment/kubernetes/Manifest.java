@@ -36,11 +36,10 @@ record Manifest(ObjectNode json) {
 
   List<Text> texts() {
     List<Text> all = new ArrayList<>();
-    withTexts(
-        text -> {
-          all.add(text);
-          return text.value;
-        });
+    withTexts(text -> {
+      all.add(text);
+      return text.value;
+    });
     return all;
   }
 

@@ -75,11 +75,10 @@ record Namespace(Kubectl kubectl) implements Leftover {
           && json.at("/metadata/labels").path(LABEL).asText().equals(each.name())
           && !json.path("metadata").has("deletionTimestamp")
           && owner
-              .filter(
-                  id ->
-                      !id.equals(HarnessId.own())
-                          && ((id.isDead() && Files.exists(each.marker()))
-                              || Relay.wasAbandoned(each.kubectl)))
+              .filter(id ->
+                  !id.equals(HarnessId.own())
+                      && ((id.isDead() && Files.exists(each.marker()))
+                          || Relay.wasAbandoned(each.kubectl)))
               .isPresent()) {
         found.add(each);
       }

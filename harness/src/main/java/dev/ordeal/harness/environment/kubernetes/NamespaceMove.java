@@ -21,11 +21,10 @@ record NamespaceMove(String from, String to, List<Manifest> all) {
   /** Returns the namespaces that manifests name, other than the copy's. */
   static List<String> named(List<Manifest> all, String own) {
     return all.stream()
-        .map(
-            each ->
-                each.json()
-                    .at(each.is("Namespace") ? "/metadata/name" : "/metadata/namespace")
-                    .asText(""))
+        .map(each ->
+            each.json()
+                .at(each.is("Namespace") ? "/metadata/name" : "/metadata/namespace")
+                .asText(""))
         .filter(name -> !name.isEmpty() && !name.equals(own))
         .distinct()
         .sorted()
@@ -45,11 +44,10 @@ record NamespaceMove(String from, String to, List<Manifest> all) {
         Pattern.compile(
             "(?i)(?<![\\w-])(?:(%s\\.)%s%s|(?<!\\.)%2$s(?=\\.svc\\b))|(namespace[\"']?[=: ]+[\"']?)%2$s(?![\\w./-])"
                 .formatted(service, Pattern.quote(from), END_OF_NAME));
-    return manifest.withTexts(
-        text ->
-            text.key().matches(NAMESPACE_KEY) && text.value().strip().equals(from)
-                ? to
-                : own.matcher(text.value()).replaceAll("$1$2" + to));
+    return manifest.withTexts(text ->
+        text.key().matches(NAMESPACE_KEY) && text.value().strip().equals(from)
+            ? to
+            : own.matcher(text.value()).replaceAll("$1$2" + to));
   }
 
   /** Returns what finds the moved texts that may still lead to the old namespace. */

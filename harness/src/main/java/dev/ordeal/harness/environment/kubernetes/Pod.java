@@ -53,13 +53,12 @@ record Pod(
                   each -> new Waiting(each.path("reason").asText(), each.path("message").asText())),
           Optional.ofNullable(
                   (state.has("terminated") ? state : json.path("lastState")).get("terminated"))
-              .map(
-                  each ->
-                      new Ending(
-                          each.path("containerID").asText(),
-                          each.path("exitCode").asInt(),
-                          each.path("reason").asText(),
-                          each.path("startedAt").asText())));
+              .map(each ->
+                  new Ending(
+                      each.path("containerID").asText(),
+                      each.path("exitCode").asInt(),
+                      each.path("reason").asText(),
+                      each.path("startedAt").asText())));
     }
 
     /** Returns whether it has ended, and Kubernetes has not started it again yet. */

@@ -142,18 +142,16 @@ record PodFaults(
         .putObject("annotations")
         .put("dev.ordeal/update", UUID.randomUUID().toString());
     Optional.ofNullable(target.nextImages().get(workload.name()))
-        .ifPresent(
-            image ->
-                workload
-                    .containersWith(image)
-                    .forEach(
-                        name ->
-                            template
-                                .withObjectProperty("spec")
-                                .withArrayProperty("containers")
-                                .addObject()
-                                .put("name", name)
-                                .put("image", image)));
+        .ifPresent(image ->
+            workload
+                .containersWith(image)
+                .forEach(name ->
+                    template
+                        .withObjectProperty("spec")
+                        .withArrayProperty("containers")
+                        .addObject()
+                        .put("name", name)
+                        .put("image", image)));
     kubectl
         .run("patch", workload.reference(), "--patch=" + patch)
         .orThrow("update " + workload.name());

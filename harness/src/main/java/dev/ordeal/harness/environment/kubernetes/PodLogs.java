@@ -27,10 +27,8 @@ final class PodLogs {
       for (Pod.Container each : pod.allContainers().toList()) {
         each.lastEnding()
             .filter(ending -> !ending.id().equals(each.id()))
-            .ifPresent(
-                ending ->
-                    fetch(pod, each, "--previous=true")
-                        .ifPresent(log -> runs.put(ending.id(), log)));
+            .ifPresent(ending ->
+                fetch(pod, each, "--previous=true").ifPresent(log -> runs.put(ending.id(), log)));
         fetch(pod, each, "--previous=false").ifPresent(log -> runs.put(each.id(), log));
       }
     }

@@ -89,37 +89,33 @@ final class PodWaits {
     for (Pod pod : pods) {
       boolean getsNode =
           events.stream()
-              .anyMatch(
-                  each ->
-                      each.objectUid().equals(pod.uid())
-                          && List.of("TriggeredScaleUp", "Nominated").contains(each.reason()));
+              .anyMatch(each ->
+                  each.objectUid().equals(pod.uid())
+                      && List.of("TriggeredScaleUp", "Nominated").contains(each.reason()));
       pod.unscheduled()
           .map(why -> "pod %s is not scheduled: %s".formatted(pod.name(), why))
           .ifPresent(
               words -> all.add(new Obstacle(pod.uid(), words, getsNode ? limit : SLOWLY_PASSING)));
       pod.allContainers()
           .flatMap(each -> each.waiting().stream())
-          .forEach(
-              waiting -> {
-                String words =
-                    "pod %s cannot start: %s: %s"
-                        .formatted(pod.name(), waiting.reason(), waiting.message());
-                if (OF_IMAGES.contains(waiting.reason())) {
-                  all.add(new Obstacle(pod.uid() + " image", words, PASSING));
-                } else if (waiting.reason().equals("CreateContainerConfigError")) {
-                  all.add(new Obstacle(pod.uid() + " configuration", words, SLOWLY_PASSING));
-                }
-              });
+          .forEach(waiting -> {
+            String words =
+                "pod %s cannot start: %s: %s"
+                    .formatted(pod.name(), waiting.reason(), waiting.message());
+            if (OF_IMAGES.contains(waiting.reason())) {
+              all.add(new Obstacle(pod.uid() + " image", words, PASSING));
+            } else if (waiting.reason().equals("CreateContainerConfigError")) {
+              all.add(new Obstacle(pod.uid() + " configuration", words, SLOWLY_PASSING));
+            }
+          });
     }
     // The last word of a controller is a refusal, as by Pod Security or a quota.
     Map<String, Event> latest = new TreeMap<>();
     events.forEach(each -> latest.put(each.objectUid(), each));
     latest.values().stream()
         .filter(each -> each.reason().equals("FailedCreate"))
-        .forEach(
-            each ->
-                all.add(
-                    new Obstacle(each.objectUid(), "a pod is refused: " + each.words(), PASSING)));
+        .forEach(each ->
+            all.add(new Obstacle(each.objectUid(), "a pod is refused: " + each.words(), PASSING)));
     return all;
   }
 
@@ -171,23 +167,19 @@ final class PodWaits {
         .filter(event -> pod.allContainers().anyMatch(each -> event.hasStopped(pod, each)))
         .findFirst()
         .map(Event::words)
-        .or(
-            () ->
-                pod.allContainers()
-                    .filter(
-                        each ->
-                            each.lastEnding().filter(ending -> ending.exitCode() != 0).isPresent())
-                    .findFirst()
-                    .map(
-                        each ->
-                            "%s of pod %s ends with %s"
-                                .formatted(each.name(), pod.name(), crash(kubectl, pod, each))))
-        .or(
-            () ->
-                events.stream()
-                    .filter(Event::isWarning)
-                    .reduce((earlier, later) -> later)
-                    .map(Event::words))
+        .or(() ->
+            pod.allContainers()
+                .filter(
+                    each -> each.lastEnding().filter(ending -> ending.exitCode() != 0).isPresent())
+                .findFirst()
+                .map(each ->
+                    "%s of pod %s ends with %s"
+                        .formatted(each.name(), pod.name(), crash(kubectl, pod, each))))
+        .or(() ->
+            events.stream()
+                .filter(Event::isWarning)
+                .reduce((earlier, later) -> later)
+                .map(Event::words))
         .orElse("pod %s is %s, and not ready".formatted(pod.name(), pod.phase()));
   }
 

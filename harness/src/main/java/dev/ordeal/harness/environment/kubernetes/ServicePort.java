@@ -36,12 +36,11 @@ record ServicePort(int local, String service, int port) {
     return services.stream()
         .filter(each -> each.name().equals(service))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "--port: "
-                        + Nearest.unknown(
-                            "Service", service, services.stream().map(Manifest::name).toList())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "--port: "
+                    + Nearest.unknown(
+                        "Service", service, services.stream().map(Manifest::name).toList())));
   }
 
   boolean leadsTo(Workload workload, List<Manifest> manifests) {

@@ -51,12 +51,11 @@ final class ServiceRoutes implements CallTaps, RequestSender {
   /** Returns where the ports that the user has named must lead, for this copy. */
   Map<PortRelay.Port, PortRelay.Route> routes() {
     Map<PortRelay.Port, PortRelay.Route> routes = new HashMap<>();
-    entrances.forEach(
-        (port, entrance) ->
-            routes.put(
-                new PortRelay.Port(port.local(), /* isUdp= */ false),
-                new PortRelay.Route(
-                    (InetSocketAddress) entrance.getLocalSocketAddress(), /* isCut= */ false, 0)));
+    entrances.forEach((port, entrance) ->
+        routes.put(
+            new PortRelay.Port(port.local(), /* isUdp= */ false),
+            new PortRelay.Route(
+                (InetSocketAddress) entrance.getLocalSocketAddress(), /* isCut= */ false, 0)));
     return routes;
   }
 
@@ -151,16 +150,15 @@ final class ServiceRoutes implements CallTaps, RequestSender {
     @Override
     public void ended(boolean isReset) {
       observer.closed(/* byCaller= */ false);
-      inTurn(
-          () -> {
-            if (isReset) {
-              socket.setSoLinger(true, 0);
-              socket.close();
-            } else {
-              socket.shutdownOutput();
-            }
-            serverEnded.complete(null);
-          });
+      inTurn(() -> {
+        if (isReset) {
+          socket.setSoLinger(true, 0);
+          socket.close();
+        } else {
+          socket.shutdownOutput();
+        }
+        serverEnded.complete(null);
+      });
     }
 
     /** A client that reads slowly must not hold up the relay's other connections. */

@@ -42,14 +42,13 @@ final class TestPod implements Containers.Execution {
     waits.await(Durations.LONGEST, pods -> isKilled || ended(pods).isPresent());
     OptionalInt code =
         ended(kubectl.pods()).stream()
-            .mapToInt(
-                each ->
-                    each.allContainers()
-                        .flatMap(container -> container.lastEnding().stream())
-                        .mapToInt(Pod.Ending::exitCode)
-                        .filter(own -> own != 0 && each.hasFailed())
-                        .findFirst()
-                        .orElse(each.hasFailed() ? 1 : 0))
+            .mapToInt(each ->
+                each.allContainers()
+                    .flatMap(container -> container.lastEnding().stream())
+                    .mapToInt(Pod.Ending::exitCode)
+                    .filter(own -> own != 0 && each.hasFailed())
+                    .findFirst()
+                    .orElse(each.hasFailed() ? 1 : 0))
             .findFirst();
     String output = outputSoFar();
     kubectl.run("delete", "pod", name, "--grace-period=1", "--wait=false");

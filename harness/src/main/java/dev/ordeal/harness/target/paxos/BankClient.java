@@ -42,18 +42,17 @@ record BankClient(Client store) implements Client {
     accounts.forEach(each -> reads.add(Arrays.asList("r", each, null)));
     return store
         .invoke(new Operation("txn", operation.key(), reads))
-        .thenCompose(
-            read -> {
-              if (read.type() != EventType.OK) {
-                // A read changes nothing, so the operation surely had no effect.
-                return fail(operation, "the read before failed: " + read.error());
-              }
-              Map<String, Account> found = new TreeMap<>();
-              for (Object each : (List<?>) read.value()) {
-                found.put((String) ((List<?>) each).get(1), Account.of((List<?>) each));
-              }
-              return isTransfer ? transfer(operation, found) : balances(found);
-            });
+        .thenCompose(read -> {
+          if (read.type() != EventType.OK) {
+            // A read changes nothing, so the operation surely had no effect.
+            return fail(operation, "the read before failed: " + read.error());
+          }
+          Map<String, Account> found = new TreeMap<>();
+          for (Object each : (List<?>) read.value()) {
+            found.put((String) ((List<?>) each).get(1), Account.of((List<?>) each));
+          }
+          return isTransfer ? transfer(operation, found) : balances(found);
+        });
   }
 
   private static CompletionStage<Completion> balances(Map<String, Account> accounts) {
@@ -76,11 +75,10 @@ record BankClient(Client store) implements Client {
             List.of("w", transfer.get(1), to.balance() + amount, to.version()));
     return store
         .invoke(new Operation("txn", operation.key(), writes))
-        .thenApply(
-            written ->
-                written.type() == EventType.OK
-                    ? Completion.ok(operation.value())
-                    : new Completion(written.type(), operation.value(), written.error()));
+        .thenApply(written ->
+            written.type() == EventType.OK
+                ? Completion.ok(operation.value())
+                : new Completion(written.type(), operation.value(), written.error()));
   }
 
   private static CompletionStage<Completion> fail(Operation operation, String reason) {

@@ -72,9 +72,8 @@ final class PaxosClient implements Client {
           Completion.fail(operation.value(), "not sent: " + e.getMessage()));
     }
     return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
-        .handle(
-            (response, problem) ->
-                problem == null ? completion(operation, response) : unanswered(operation, problem));
+        .handle((response, problem) ->
+            problem == null ? completion(operation, response) : unanswered(operation, problem));
   }
 
   private HttpRequest request(Operation operation) throws JsonProcessingException {

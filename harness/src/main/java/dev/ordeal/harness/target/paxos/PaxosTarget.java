@@ -224,15 +224,14 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget, Sear
   @Override
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
     return ask(view, "/status")
-        .thenApply(
-            answer -> {
-              Map<String, String> leaders = new LinkedHashMap<>();
-              answer
-                  .path("leaders")
-                  .properties()
-                  .forEach(group -> leaders.put(group.getKey(), group.getValue().asText()));
-              return leaders;
-            });
+        .thenApply(answer -> {
+          Map<String, String> leaders = new LinkedHashMap<>();
+          answer
+              .path("leaders")
+              .properties()
+              .forEach(group -> leaders.put(group.getKey(), group.getValue().asText()));
+          return leaders;
+        });
   }
 
   private CompletionStage<JsonNode> ask(ClientView view, String path) {
@@ -242,14 +241,13 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget, Sear
             .build();
     return Http.CLIENT
         .sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
-        .thenApply(
-            response -> {
-              try {
-                return JSON.readTree(response.body());
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        .thenApply(response -> {
+          try {
+            return JSON.readTree(response.body());
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   @Override
@@ -330,12 +328,10 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget, Sear
     }
     boolean survives =
         clock.kinds().stream()
-            .allMatch(
-                kind ->
-                    kind == Skew.Kind.JUMP
-                        || kind == Skew.Kind.WALL
-                        || (kind == Skew.Kind.DRIFT
-                            && layout.drift() > ClockFault.DRIFT_PERCENT_MAX));
+            .allMatch(kind ->
+                kind == Skew.Kind.JUMP
+                    || kind == Skew.Kind.WALL
+                    || (kind == Skew.Kind.DRIFT && layout.drift() > ClockFault.DRIFT_PERCENT_MAX));
     return survives
         ? Optional.empty()
         : Optional.of(
@@ -401,22 +397,21 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget, Sear
   @Override
   public CompletionStage<Map<String, Set<String>>> members(ClientView view) {
     return ask(view, "/status")
-        .thenApply(
-            answer -> {
-              Map<String, Set<String>> members = new TreeMap<>();
-              answer
-                  .path("ring")
-                  .path("placement")
-                  .fieldNames()
-                  .forEachRemaining(group -> members.put(group, new TreeSet<>()));
-              for (JsonNode group : answer.path("groups")) {
-                if (group.path("role").asText().equals("leading")) {
-                  Set<String> led = members.get(group.path("partition").asText());
-                  group.path("members").forEach(each -> led.add(each.asText()));
-                }
-              }
-              return members;
-            });
+        .thenApply(answer -> {
+          Map<String, Set<String>> members = new TreeMap<>();
+          answer
+              .path("ring")
+              .path("placement")
+              .fieldNames()
+              .forEachRemaining(group -> members.put(group, new TreeSet<>()));
+          for (JsonNode group : answer.path("groups")) {
+            if (group.path("role").asText().equals("leading")) {
+              Set<String> led = members.get(group.path("partition").asText());
+              group.path("members").forEach(each -> led.add(each.asText()));
+            }
+          }
+          return members;
+        });
   }
 
   @Override

@@ -84,7 +84,8 @@ class CommandRunnerTests {
 
   private static final String SETUP =
       """
-      echo '{"antithesis_setup": {"status": "complete"}}' >> $ANTITHESIS_OUTPUT_DIR/sdk.jsonl; sleep infinity""";
+      echo '{"antithesis_setup": {"status": "complete"}}' >> $ANTITHESIS_OUTPUT_DIR/sdk.jsonl; sleep infinity\
+      """;
 
   @TempDir private static Path folder;
   private static TrialSimulator simulator;
@@ -223,10 +224,10 @@ class CommandRunnerTests {
       delimiter = '|',
       textBlock =
           """
-    no         | kill n1; back n1           | INVALID .* n1 exited by itself, and its restart policy leaves it down.*
-    on-failure | kill n1; back n1           | VALID .*
-    no         | disk {"kind":"full","nodes":["n1"]}; wait 3s; fast | VALID .*
-    """)
+          no         | kill n1; back n1           | INVALID .* n1 exited by itself, and its restart policy leaves it down.*
+          on-failure | kill n1; back n1           | VALID .*
+          no         | disk {"kind":"full","nodes":["n1"]}; wait 3s; fast | VALID .*
+          """)
   void a_service_that_exits_follows_its_restart_policy_unless_its_disk_ended_it(
       String policy, String faults, String verdict) throws Exception {
     String server =

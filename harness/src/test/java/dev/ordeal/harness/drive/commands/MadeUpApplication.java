@@ -260,14 +260,13 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     decision.observer().sent(bytes);
     request
         .waiting()
-        .add(
-            () ->
-                serve(
-                    line,
-                    answer -> {
-                      decision.observer().answered(http(answer));
-                      then.accept(answer);
-                    }));
+        .add(() ->
+            serve(
+                line,
+                answer -> {
+                  decision.observer().answered(http(answer));
+                  then.accept(answer);
+                }));
     if (!decision.action().equals(Action.HOLD_CALL)) {
       request.letGo();
     }

@@ -53,15 +53,14 @@ final class MadeUpContainers implements Containers {
   /** Returns a command that ends some time after its work has called back with its error. */
   private Execution ending(Consumer<Consumer<Optional<String>>> work, String output, long nanos) {
     CompletableFuture<Exit> exit = new CompletableFuture<>();
-    work.accept(
-        error ->
-            loop.schedule(
-                loop.now() + nanos,
-                () ->
-                    exit.complete(
-                        new Exit(
-                            OptionalInt.of(error.isPresent() ? 1 : 0),
-                            error.map("error: "::concat).orElse(output)))));
+    work.accept(error ->
+        loop.schedule(
+            loop.now() + nanos,
+            () ->
+                exit.complete(
+                    new Exit(
+                        OptionalInt.of(error.isPresent() ? 1 : 0),
+                        error.map("error: "::concat).orElse(output)))));
     return new Execution() {
       @Override
       public CompletionStage<Exit> exit() {
@@ -95,36 +94,34 @@ final class MadeUpContainers implements Containers {
   @Override
   public List<Container> containers() {
     return services.stream()
-        .<Container>map(
-            each ->
-                new Container() {
-                  @Override
-                  public String service() {
-                    return each.name();
-                  }
+        .<Container>map(each ->
+            new Container() {
+              @Override
+              public String service() {
+                return each.name();
+              }
 
-                  @Override
-                  public Optional<String> node() {
-                    return Optional.of(each.nodes().get(0));
-                  }
+              @Override
+              public Optional<String> node() {
+                return Optional.of(each.nodes().get(0));
+              }
 
-                  @Override
-                  public Execution run(List<String> command) {
-                    return runInService(command.get(command.size() - 1));
-                  }
-                })
+              @Override
+              public Execution run(List<String> command) {
+                return runInService(command.get(command.size() - 1));
+              }
+            })
         .toList();
   }
 
   @Override
   public List<Status> statuses() {
     return services.stream()
-        .map(
-            each ->
-                application.hasExited(each.name())
-                    ? new Status(each.name(), Life.STOPPED, 0, 1, List.of(), false)
-                    : new Status(
-                        each.name(), Life.RUNNING, loop.now() - launchNanos, 0, List.of(), false))
+        .map(each ->
+            application.hasExited(each.name())
+                ? new Status(each.name(), Life.STOPPED, 0, 1, List.of(), false)
+                : new Status(
+                    each.name(), Life.RUNNING, loop.now() - launchNanos, 0, List.of(), false))
         .toList();
   }
 

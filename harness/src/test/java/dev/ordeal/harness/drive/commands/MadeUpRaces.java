@@ -41,16 +41,15 @@ final class MadeUpRaces {
       serve(words[0], words[1], then);
       return;
     }
-    awaitingLock.add(
-        () ->
-            serve(
-                words[0],
-                words[1],
-                answer -> {
-                  awaitingLock.remove();
-                  Optional.ofNullable(awaitingLock.peek()).ifPresent(Runnable::run);
-                  then.accept(answer);
-                }));
+    awaitingLock.add(() ->
+        serve(
+            words[0],
+            words[1],
+            answer -> {
+              awaitingLock.remove();
+              Optional.ofNullable(awaitingLock.peek()).ifPresent(Runnable::run);
+              then.accept(answer);
+            }));
     if (awaitingLock.size() == 1) {
       awaitingLock.element().run();
     }

@@ -65,7 +65,8 @@ class RecoveryCheckTests {
         target test-commands compose="%s" services="counter,web" client-services="counter,web" tests="%s"
         workload test-commands setup-limit="3s" recovery-limit="4s"
         nodes 2
-        %s"""
+        %s\
+        """
             .formatted(files, tests, steps.replace("; ", "\n")),
         Registry.load(),
         new SimEnvironment());
@@ -147,11 +148,11 @@ class RecoveryCheckTests {
         Files.writeString(
             folder.resolve("more.yml"),
             """
-        services:
-          e2e: &job {image: 'debian:bookworm-slim'}
-          test-db: *job
-          migrate-test: *job
-        """);
+            services:
+              e2e: &job {image: 'debian:bookworm-slim'}
+              test-db: *job
+              migrate-test: *job
+            """);
     Trial trial = Trial.named("two").target(new TestCommandsTarget()).on(new SimEnvironment());
 
     assertThatThrownBy(

@@ -35,11 +35,10 @@ public final class VirtualTime {
     first.isDone = () -> true;
     first.resume =
         () ->
-            THREADS.execute(
-                () -> {
-                  work.run();
-                  nextReady().resume.run();
-                });
+            THREADS.execute(() -> {
+              work.run();
+              nextReady().resume.run();
+            });
     first.execute(() -> {});
   }
 

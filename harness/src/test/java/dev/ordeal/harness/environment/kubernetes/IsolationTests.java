@@ -161,14 +161,14 @@ class IsolationTests {
       delimiter = '|',
       textBlock =
           """
-    db.prod | db.own
-    postgres://u:p@DB.Prod.svc.cluster.local:5432/prod | postgres://u:p@DB.own.svc.cluster.local:5432/prod
-    db-0.db.prod:1,db-1.db.prod:1 | db-0.db.own:1,db-1.db.own:1
-    search prod.svc.cluster.local | search own.svc.cluster.local
-    --namespace=prod | --namespace=own
-    db.prod.example.org | db.prod.example.org
-    db.production /etc/.prod prod/web:1 | db.production /etc/.prod prod/web:1
-    """)
+          db.prod | db.own
+          postgres://u:p@DB.Prod.svc.cluster.local:5432/prod | postgres://u:p@DB.own.svc.cluster.local:5432/prod
+          db-0.db.prod:1,db-1.db.prod:1 | db-0.db.own:1,db-1.db.own:1
+          search prod.svc.cluster.local | search own.svc.cluster.local
+          --namespace=prod | --namespace=own
+          db.prod.example.org | db.prod.example.org
+          db.production /etc/.prod prod/web:1 | db.production /etc/.prod prod/web:1
+          """)
   void manifests_of_one_namespace_are_moved_with_their_addresses(String before, String after) {
     List<Manifest> moved = ofProdWith(before).checked().objects();
 

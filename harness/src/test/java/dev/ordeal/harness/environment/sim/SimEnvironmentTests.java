@@ -82,9 +82,8 @@ class SimEnvironmentTests {
             "the setting 'steps' must be a whole number of at least 1, not many",
             Map.<String, Object>of("asserts", 1),
             "the setting 'asserts' must be true or false, not 1")
-        .forEach(
-            (settings, message) ->
-                assertThatThrownBy(() -> new SimEnvironment().with(settings)).hasMessage(message));
+        .forEach((settings, message) ->
+            assertThatThrownBy(() -> new SimEnvironment().with(settings)).hasMessage(message));
   }
 
   @Test

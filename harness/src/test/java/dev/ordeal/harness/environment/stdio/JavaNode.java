@@ -234,16 +234,15 @@ final class JavaNode {
 
   private Map<String, Object> polled(Map<?, ?> offsets) {
     Map<String, Object> found = new LinkedHashMap<>();
-    offsets.forEach(
-        (log, offset) -> {
-          List<Object> all = logs.getOrDefault(log, List.of());
-          List<Object> messages = new ArrayList<>();
-          int from = Math.max(((Number) offset).intValue(), wrong ? all.size() - 2 : 0);
-          for (int i = from; i < all.size(); i++) {
-            messages.add(List.of(i, all.get(i)));
-          }
-          found.put((String) log, messages);
-        });
+    offsets.forEach((log, offset) -> {
+      List<Object> all = logs.getOrDefault(log, List.of());
+      List<Object> messages = new ArrayList<>();
+      int from = Math.max(((Number) offset).intValue(), wrong ? all.size() - 2 : 0);
+      for (int i = from; i < all.size(); i++) {
+        messages.add(List.of(i, all.get(i)));
+      }
+      found.put((String) log, messages);
+    });
     return found;
   }
 }

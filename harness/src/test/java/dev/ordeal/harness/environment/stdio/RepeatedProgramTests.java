@@ -67,11 +67,10 @@ class RepeatedProgramTests {
     try {
       Map<String, List<Future<SimulatedTrial>>> trials = new LinkedHashMap<>();
       for (int i = 0; i < REPETITIONS; i++) {
-        plans.forEach(
-            (program, plan) ->
-                trials
-                    .computeIfAbsent(program, each -> new ArrayList<>())
-                    .add(threads.submit(() -> SimulatedTrial.of(plan))));
+        plans.forEach((program, plan) ->
+            trials
+                .computeIfAbsent(program, each -> new ArrayList<>())
+                .add(threads.submit(() -> SimulatedTrial.of(plan))));
       }
       for (Map.Entry<String, List<Future<SimulatedTrial>>> each : trials.entrySet()) {
         List<String> traces = new ArrayList<>();

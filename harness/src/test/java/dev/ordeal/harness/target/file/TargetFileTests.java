@@ -70,11 +70,11 @@ class TargetFileTests {
     Target paxos = new PaxosTarget();
     String actions =
         """
-    {"built-in": "paxos", "node": {"command": ["old"]},
-     "upgrade": {"command": ["new"], "rollback": true},
-     "maintenance": {"compact": {"request": "POST /compact"}}, "nodes": 3, "form": {"command": ["form"]},
-     "members": {"change": {"command": ["change"]}, "join": ["--join"], "start-first": false}}
-    """;
+        {"built-in": "paxos", "node": {"command": ["old"]},
+         "upgrade": {"command": ["new"], "rollback": true},
+         "maintenance": {"compact": {"request": "POST /compact"}}, "nodes": 3, "form": {"command": ["form"]},
+         "members": {"change": {"command": ["change"]}, "join": ["--join"], "start-first": false}}
+        """;
     SchemaCase schema =
         new SchemaCase(
             "target.schema.json",

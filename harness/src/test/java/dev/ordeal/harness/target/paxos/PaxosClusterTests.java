@@ -87,11 +87,10 @@ class PaxosClusterTests {
           Map<String, HostPort> nodes = deployment.addresses("client");
           return IntStream.range(0, KEYS)
               .mapToObj(i -> "k" + i)
-              .allMatch(
-                  key -> {
-                    String leader = leaders.get("p" + SimulatedPaxos.partitionOf(key, 8));
-                    return finder.nodeFor(key).equals(nodes.get(leader));
-                  });
+              .allMatch(key -> {
+                String leader = leaders.get("p" + SimulatedPaxos.partitionOf(key, 8));
+                return finder.nodeFor(key).equals(nodes.get(leader));
+              });
         });
   }
 

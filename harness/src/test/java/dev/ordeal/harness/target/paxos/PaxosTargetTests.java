@@ -152,11 +152,10 @@ class PaxosTargetTests {
 
     assertThat(plants).extracting(PlantedBug::id).doesNotHaveDuplicates().contains("F01", "M47");
     assertThat(plants)
-        .allSatisfy(
-            plant -> {
-              assertThat(plant.sentence()).isNotBlank().doesNotEndWith(".");
-              assertThat(Faults.BUILT_IN.parse(plant.faults())).isNotNull();
-            });
+        .allSatisfy(plant -> {
+          assertThat(plant.sentence()).isNotBlank().doesNotEndWith(".");
+          assertThat(Faults.BUILT_IN.parse(plant.faults())).isNotNull();
+        });
   }
 
   @Test

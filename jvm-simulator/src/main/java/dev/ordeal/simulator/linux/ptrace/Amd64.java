@@ -178,10 +178,9 @@ final class Amd64 implements Cpu {
   public boolean endsWithCall(byte[] code) {
     return Byte.toUnsignedInt(code[code.length - DIRECT_CALL_BYTES]) == DIRECT_CALL
         || IntStream.range(1, code.length - 1)
-            .anyMatch(
-                i ->
-                    Byte.toUnsignedInt(code[i]) == INDIRECT
-                        && (code[i + 1] & OPERATION_BITS) == CALL_OPERATION);
+            .anyMatch(i ->
+                Byte.toUnsignedInt(code[i]) == INDIRECT
+                    && (code[i + 1] & OPERATION_BITS) == CALL_OPERATION);
   }
 
   /** The cycle counter counts nanoseconds, hence the frequency. */
@@ -189,20 +188,19 @@ final class Amd64 implements Cpu {
   public String info(int count) throws IOException {
     String flags = flags();
     return IntStream.range(0, count)
-        .mapToObj(
-            number ->
-                """
-                processor\t: %1$s
-                model name\t: Simulated x86-64
-                cpu MHz\t\t: 1000.000
-                physical id\t: 0
-                siblings\t: %2$s
-                core id\t\t: %1$s
-                cpu cores\t: %2$s
-                %3$s
+        .mapToObj(number ->
+            """
+            processor\t: %1$s
+            model name\t: Simulated x86-64
+            cpu MHz\t\t: 1000.000
+            physical id\t: 0
+            siblings\t: %2$s
+            core id\t\t: %1$s
+            cpu cores\t: %2$s
+            %3$s
 
-                """
-                    .formatted(number, count, flags))
+            """
+                .formatted(number, count, flags))
         .collect(Collectors.joining());
   }
 

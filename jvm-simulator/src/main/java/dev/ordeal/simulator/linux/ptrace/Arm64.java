@@ -218,20 +218,19 @@ final class Arm64 implements Cpu {
     String features =
         Stream.of(FEATURES.split(" ")).filter(real::contains).collect(Collectors.joining(" "));
     return IntStream.range(0, count)
-        .mapToObj(
-            number ->
-                """
-                processor\t: %s
-                BogoMIPS\t: 2000.00
-                Features\t: %s
-                CPU implementer\t: 0x00
-                CPU architecture: 8
-                CPU variant\t: 0x0
-                CPU part\t: 0x000
-                CPU revision\t: 0
+        .mapToObj(number ->
+            """
+            processor\t: %s
+            BogoMIPS\t: 2000.00
+            Features\t: %s
+            CPU implementer\t: 0x00
+            CPU architecture: 8
+            CPU variant\t: 0x0
+            CPU part\t: 0x000
+            CPU revision\t: 0
 
-                """
-                    .formatted(number, features))
+            """
+                .formatted(number, features))
         .collect(Collectors.joining());
   }
 

@@ -62,9 +62,8 @@ public final class PollingLoop {
   /** Returns the shortest part of which the whole path is a repetition. */
   private static Optional<List<Step>> round(List<Step> path) {
     return IntStream.rangeClosed(1, path.size() / ROUNDS)
-        .filter(
-            length ->
-                path.subList(length, path.size()).equals(path.subList(0, path.size() - length)))
+        .filter(length ->
+            path.subList(length, path.size()).equals(path.subList(0, path.size() - length)))
         .mapToObj(length -> path.subList(0, length))
         .findFirst();
   }

@@ -43,9 +43,8 @@ final class RandomDevice {
     if (function.isPresent()
         && isLoadedOnce
         && areas.stream()
-            .anyMatch(
-                area ->
-                    area.contains(" r-xp ") && bound(area, 0) <= place && place < bound(area, 1))) {
+            .anyMatch(area ->
+                area.contains(" r-xp ") && bound(area, 0) <= place && place < bound(area, 1))) {
       tracee.ptrace().patch(tracee.id(), place, FROM_KERNEL);
     }
   }

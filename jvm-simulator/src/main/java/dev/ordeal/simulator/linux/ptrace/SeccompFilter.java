@@ -78,13 +78,12 @@ public final class SeccompFilter {
       add(code, RETURN, TRACE, 0, 0);
       add(code, RETURN, ALLOW, 0, 0);
     }
-    actions.forEach(
-        (call, action) -> {
-          if (Cpu.CURRENT.number(call).isPresent()) {
-            add(code, JUMP_IF_EQUAL, call.number(), 0, 1);
-            add(code, RETURN, action, 0, 0);
-          }
-        });
+    actions.forEach((call, action) -> {
+      if (Cpu.CURRENT.number(call).isPresent()) {
+        add(code, JUMP_IF_EQUAL, call.number(), 0, 1);
+        add(code, RETURN, action, 0, 0);
+      }
+    });
     add(code, RETURN, otherwise, 0, 0);
     return code.toByteArray();
   }

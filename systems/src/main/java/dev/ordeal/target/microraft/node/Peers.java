@@ -33,14 +33,13 @@ final class Peers implements Transport {
   Peers(Endpoint self, Map<RaftEndpoint, InetSocketAddress> members) {
     this.self = self;
     own = members.get(Endpoint.firstAt(self));
-    members.forEach(
-        (member, address) -> {
-          if (!member.equals(Endpoint.firstAt(self))) {
-            BlockingQueue<Addressed> messages = new LinkedBlockingQueue<>(MOST_WAITING);
-            waiting.put(member, messages);
-            start("to " + member.getId(), () -> sendAll(address, messages));
-          }
-        });
+    members.forEach((member, address) -> {
+      if (!member.equals(Endpoint.firstAt(self))) {
+        BlockingQueue<Addressed> messages = new LinkedBlockingQueue<>(MOST_WAITING);
+        waiting.put(member, messages);
+        start("to " + member.getId(), () -> sendAll(address, messages));
+      }
+    });
   }
 
   private static void start(String name, Runnable body) {

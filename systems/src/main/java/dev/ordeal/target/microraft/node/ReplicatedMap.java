@@ -42,11 +42,10 @@ final class ReplicatedMap implements StateMachine {
   public void takeSnapshot(long commitIndex, Consumer<Object> chunks) {
     List<String> texts = new ArrayList<>();
     map.copy()
-        .forEach(
-            (key, value) -> {
-              texts.add(key);
-              texts.add(value);
-            });
+        .forEach((key, value) -> {
+          texts.add(key);
+          texts.add(value);
+        });
     int pairs = texts.size() / 2;
     for (int i = 0; i < chunkCount; i++) {
       chunks.accept(

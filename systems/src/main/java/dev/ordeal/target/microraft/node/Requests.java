@@ -52,11 +52,10 @@ final class Requests {
             QueryPolicy.EVENTUAL_CONSISTENCY,
             Optional.of(after + 1),
             Optional.of(Duration.ofMillis(WATCH_MILLIS)))
-        .handle(
-            (answer, problem) ->
-                problem instanceof LaggingCommitIndexException
-                    ? "ok " + after
-                    : result(answer, problem));
+        .handle((answer, problem) ->
+            problem instanceof LaggingCommitIndexException
+                ? "ok " + after
+                : result(answer, problem));
   }
 
   private CompletableFuture<Ordered<Object>> execute(String request) {

@@ -77,9 +77,8 @@ final class Requests {
       return division
           .getRaftServer()
           .submitClientRequestAsync(call)
-          .handle(
-              (reply, problem) ->
-                  problem == null ? answer(reply, failure) : failure + oneLine(problem));
+          .handle((reply, problem) ->
+              problem == null ? answer(reply, failure) : failure + oneLine(problem));
     } catch (IOException e) {
       return now(failure + oneLine(e));
     }

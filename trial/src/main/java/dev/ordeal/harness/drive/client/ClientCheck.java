@@ -201,11 +201,10 @@ public final class ClientCheck {
   private void end(Optional<String> why) {
     close();
     whenOver.accept(
-        why.map(
-            words ->
-                "the client of %s fails without any fault: %s"
-                        .formatted(target.name(), words.replaceAll("\\s+", " "))
-                    + otherCauses()));
+        why.map(words ->
+            "the client of %s fails without any fault: %s"
+                    .formatted(target.name(), words.replaceAll("\\s+", " "))
+                + otherCauses()));
   }
 
   /** Describes a simulated node that has ended, or else the first one. */

@@ -18,11 +18,10 @@ record SizedValueClient(Client client) implements Client {
             .orElse(operation);
     return client
         .invoke(sent)
-        .thenApply(
-            done ->
-                done.value() instanceof String text
-                    ? new Completion(done.type(), SizedValue.nameOf(text), done.error())
-                    : done);
+        .thenApply(done ->
+            done.value() instanceof String text
+                ? new Completion(done.type(), SizedValue.nameOf(text), done.error())
+                : done);
   }
 
   @Override

@@ -329,10 +329,8 @@ final class CallBreaker {
         waitedWithoutLimit,
         missed
             .filter(effect -> effect.persists() || !mayRead(effect))
-            .map(
-                effect ->
-                    new BrokenCall.Missed(
-                        effect.words(), brokenRun().orElseThrow(), doubtOf(effect))),
+            .map(effect ->
+                new BrokenCall.Missed(effect.words(), brokenRun().orElseThrow(), doubtOf(effect))),
         failsWhenRepeated,
         brokenRun().filter(any -> isDoneTwice));
   }

@@ -47,12 +47,11 @@ final class CheckedTrial implements OwnTests, RunningCopy, RunningCopy.Faults, T
   /** Only a task of its own may wait, since its caller could be in the middle of anything. */
   private void blocking(Runnable work, Runnable then) {
     scheduler()
-        .execute(
-            () -> {
-              if (check().survives(work)) {
-                then.run();
-              }
-            });
+        .execute(() -> {
+          if (check().survives(work)) {
+            then.run();
+          }
+        });
   }
 
   @Override

@@ -84,9 +84,8 @@ public final class CommandChecker implements Checker {
                   result.cause(),
                   result.words(),
                   calls(history, TestCommandsTarget.RUN)
-                      .filter(
-                          call ->
-                              call.outcome() == Call.Outcome.FAIL && result.quotes(call.error()))
+                      .filter(call ->
+                          call.outcome() == Call.Outcome.FAIL && result.quotes(call.error()))
                       .reduce((earlier, later) -> later)
                       .stream()
                       .map(call -> new Anomaly.Involved("failed", call))

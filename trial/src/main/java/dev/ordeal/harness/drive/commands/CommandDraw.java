@@ -59,10 +59,8 @@ public final class CommandDraw {
                 kind ->
                     kind == Kind.ANYTIME
                         || (kind.isDriver() && hasSingleton == (kind == Kind.SINGLETON_DRIVER)))
-            .filter(
-                command ->
-                    runner.mayStart(command)
-                        && runner.nodeOf(command).map(in::contains).orElse(true))
+            .filter(command ->
+                runner.mayStart(command) && runner.nodeOf(command).map(in::contains).orElse(true))
             .toList();
     return any(only(possible, kind -> kind.isDriver() || runner.hasStarted(Kind::isDriver)))
         .or(() -> any(possible.stream()))

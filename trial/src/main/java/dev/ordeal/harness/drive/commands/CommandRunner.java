@@ -200,20 +200,17 @@ public final class CommandRunner {
     running.put(begun, execution);
     execution
         .exit()
-        .whenComplete(
-            (exit, failure) ->
-                trial
-                    .scheduler()
-                    .execute(
-                        () -> {
-                          if (failure != null) {
-                            giveUp(
-                                "%s could not be run: %s"
-                                    .formatted(command.name(), failure.getMessage()));
-                          } else if (!isOver) {
-                            ended(begun, exit);
-                          }
-                        }));
+        .whenComplete((exit, failure) ->
+            trial
+                .scheduler()
+                .execute(() -> {
+                  if (failure != null) {
+                    giveUp(
+                        "%s could not be run: %s".formatted(command.name(), failure.getMessage()));
+                  } else if (!isOver) {
+                    ended(begun, exit);
+                  }
+                }));
     return begun;
   }
 
@@ -307,10 +304,8 @@ public final class CommandRunner {
   /** Returns for each {@code sometimes} whether it held, and for each command whether it passed. */
   private SortedMap<String, Boolean> reached() {
     SortedMap<String, Boolean> reached = new TreeMap<>(sdk.assertions().reached());
-    all.forEach(
-        command ->
-            reached.merge(
-                command.name() + " passes", passed.contains(command), Boolean::logicalOr));
+    all.forEach(command ->
+        reached.merge(command.name() + " passes", passed.contains(command), Boolean::logicalOr));
     return reached;
   }
 }

@@ -76,11 +76,10 @@ public record CommandWalk(Walk rounds, CommandDraw draw) implements Walk {
     }
 
     private void addCommand(boolean waits) {
-      due.add(
-          () ->
-              draw.next(position.in(), waits)
-                  .map(WalkStep.class::cast)
-                  .orElseGet(() -> new WalkStep.Wait(draw.pauseNanos(IDLE_LENGTHS))));
+      due.add(() ->
+          draw.next(position.in(), waits)
+              .map(WalkStep.class::cast)
+              .orElseGet(() -> new WalkStep.Wait(draw.pauseNanos(IDLE_LENGTHS))));
     }
 
     private void addLast() {

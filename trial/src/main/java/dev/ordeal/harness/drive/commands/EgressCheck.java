@@ -92,17 +92,15 @@ final class EgressCheck {
   void watchReads(BooleanSupplier areTestsRunning, Consumer<Destination> stop) {
     egress
         .filter(way -> way.policy().state() == EgressPolicy.State.OPEN)
-        .ifPresent(
-            way ->
-                way.listen(
-                    to -> {
-                      if (!areTestsRunning.getAsBoolean()
-                          && strayUses.incrementAndGet() > MOST_STRAY_USES) {
-                        way.listen(any -> {});
-                        way.policy().forbidReads();
-                        copy.scheduler().execute(() -> stop.accept(to));
-                      }
-                    }));
+        .ifPresent(way ->
+            way.listen(to -> {
+              if (!areTestsRunning.getAsBoolean()
+                  && strayUses.incrementAndGet() > MOST_STRAY_USES) {
+                way.listen(any -> {});
+                way.policy().forbidReads();
+                copy.scheduler().execute(() -> stop.accept(to));
+              }
+            }));
   }
 
   /** Hears that items are not finished even without a fault. Their worker may need the outside. */

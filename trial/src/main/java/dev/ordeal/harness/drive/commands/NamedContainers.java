@@ -35,14 +35,12 @@ public final class NamedContainers {
   /** Looks for the commands of all templates. */
   List<TestCommand> commands() {
     List<TestCommand> commands = new ArrayList<>();
-    byName.forEach(
-        (name, container) ->
-            container.executables(TestCommandsTarget.TEMPLATES).stream()
-                .sorted()
-                .map(path -> path.split("/", 2))
-                .filter(
-                    path -> !path[0].startsWith(HELPER) && TestCommand.Kind.of(path[1]).isPresent())
-                .forEach(path -> commands.add(new TestCommand(name, path[0], path[1]))));
+    byName.forEach((name, container) ->
+        container.executables(TestCommandsTarget.TEMPLATES).stream()
+            .sorted()
+            .map(path -> path.split("/", 2))
+            .filter(path -> !path[0].startsWith(HELPER) && TestCommand.Kind.of(path[1]).isPresent())
+            .forEach(path -> commands.add(new TestCommand(name, path[0], path[1]))));
     return commands;
   }
 

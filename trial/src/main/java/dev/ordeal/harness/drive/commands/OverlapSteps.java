@@ -129,14 +129,13 @@ final class OverlapSteps {
       }
       return first
           .map(this::judge)
-          .orElseGet(
-              () ->
-                  without(
-                      OverlapFate.NOT_MET,
-                      map.remark()
-                              .map(Phrases::capitalized)
-                              .orElse("The call did not come, or its request did not wait for it")
-                          + "."));
+          .orElseGet(() ->
+              without(
+                  OverlapFate.NOT_MET,
+                  map.remark()
+                          .map(Phrases::capitalized)
+                          .orElse("The call did not come, or its request did not wait for it")
+                      + "."));
     } catch (Spoiled e) {
       return without(
           e.fate,
@@ -191,12 +190,11 @@ final class OverlapSteps {
     ignored.addAll(varying);
     Optional<Harm> harm = rule(first, ignored).judge(tried);
     Optional<OverlapFinding> finding =
-        second.flatMap(
-            again ->
-                rule(again, ignored)
-                    .judge(tried)
-                    .filter(same -> harm.filter(same::isLike).isPresent())
-                    .map(same -> new OverlapFinding(again, same, tried)));
+        second.flatMap(again ->
+            rule(again, ignored)
+                .judge(tried)
+                .filter(same -> harm.filter(same::isLike).isPresent())
+                .map(same -> new OverlapFinding(again, same, tried)));
     if (harm.isEmpty()) {
       return sound;
     }

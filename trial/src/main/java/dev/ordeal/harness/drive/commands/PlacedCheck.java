@@ -108,24 +108,22 @@ record PlacedCheck(
             });
     execution
         .exit()
-        .whenComplete(
-            (exit, failure) ->
-                scheduler.execute(
-                    () -> {
-                      if (isKilled.get()) {
-                        return;
-                      }
-                      timer.cancel();
-                      if (failure != null) {
-                        throw new IllegalStateException(
-                            "the tests could not be run: " + failure.getMessage(), failure);
-                      }
-                      then.accept(
-                          new Ended(
-                              exit.output(),
-                              problem(exit).map(subject::concat),
-                              exit.code().stream().allMatch(CUT_OFF::contains)));
-                    }));
+        .whenComplete((exit, failure) ->
+            scheduler.execute(() -> {
+              if (isKilled.get()) {
+                return;
+              }
+              timer.cancel();
+              if (failure != null) {
+                throw new IllegalStateException(
+                    "the tests could not be run: " + failure.getMessage(), failure);
+              }
+              then.accept(
+                  new Ended(
+                      exit.output(),
+                      problem(exit).map(subject::concat),
+                      exit.code().stream().allMatch(CUT_OFF::contains)));
+            }));
   }
 
   private static Optional<String> problem(Containers.Exit exit) {

@@ -283,10 +283,9 @@ final class RecoveryCheck {
   private void endEarly() {
     record(
         checked
-            .filter(
-                any ->
-                    !evidence.hasNewFaults()
-                        && evidence.runsInFaults().stream().allMatch(Observation::isGood))
+            .filter(any ->
+                !evidence.hasNewFaults()
+                    && evidence.runsInFaults().stream().allMatch(Observation::isGood))
             .orElse(
                 RecoveryResult.of(
                     Outcome.UNCLEAR,
@@ -335,14 +334,12 @@ final class RecoveryCheck {
   private RecoveryResult awaitRecovery(Patience patience) {
     runs.awaitIdle();
     Optional<RecoveryResult> known =
-        ofOverlap.filter(
-            any ->
-                evidence.newSteps().stream()
-                    .allMatch(
-                        step ->
-                            step instanceof WalkStep.Overlap
-                                || step instanceof WalkStep.LearnCalls
-                                || step instanceof WalkStep.AwaitSuite));
+        ofOverlap.filter(any ->
+            evidence.newSteps().stream()
+                .allMatch(step ->
+                    step instanceof WalkStep.Overlap
+                        || step instanceof WalkStep.LearnCalls
+                        || step instanceof WalkStep.AwaitSuite));
     ofOverlap = Optional.empty();
     if (known.isPresent()) {
       return judge(known.get());
@@ -388,10 +385,9 @@ final class RecoveryCheck {
                 Comparator.comparing(
                         (Service each) -> Collections.disjoint(each.dependencies(), faulted))
                     // The restart of a server could undo an action, or make its clients begin anew.
-                    .thenComparing(
-                        each ->
-                            hitsNoNode
-                                && (faulted.contains(each.name()) || each.dependencies().isEmpty()))
+                    .thenComparing(each ->
+                        hitsNoNode
+                            && (faulted.contains(each.name()) || each.dependencies().isEmpty()))
                     .thenComparing(each -> hitsNoNode && faulted.contains(each.name())))
             .map(Service::name)
             .toList(),

@@ -210,10 +210,9 @@ final class RecoveryEvidence {
                     .isPresent();
     return all.stream()
         .filter(each -> each.nodes().equals(List.of(node)) && !each.hasPeers())
-        .anyMatch(
-            own ->
-                all.stream().anyMatch(other -> needs.test(other, own))
-                    && all.stream().noneMatch(other -> needs.test(own, other)));
+        .anyMatch(own ->
+            all.stream().anyMatch(other -> needs.test(other, own))
+                && all.stream().noneMatch(other -> needs.test(own, other)));
   }
 
   void leftOpen(int connections) {
@@ -247,10 +246,9 @@ final class RecoveryEvidence {
         command,
         seen.requests.stream()
                 .flatMap(all -> all.outcomes().samples().stream())
-                .anyMatch(
-                    each ->
-                        each.fate() != Outcomes.Fate.ANSWERED
-                            && each.endedNanos() >= command.beganNanos())
+                .anyMatch(each ->
+                    each.fate() != Outcomes.Fate.ANSWERED
+                        && each.endedNanos() >= command.beganNanos())
             || logs().values().stream()
                 .anyMatch(log -> NewErrors.hasNewLine(log, command.beganNanos(), untilNanos)));
   }
@@ -318,9 +316,8 @@ final class RecoveryEvidence {
     if (!(judge instanceof RecoveryRule recovery)) {
       seen.failedOutput = run.testError().isPresent() ? run.output() : seen.failedOutput;
       run.endings().stream()
-          .filter(
-              exit ->
-                  exit.kind() == Observation.Exit.Kind.FINISHED && copy.faults().effective() == 0)
+          .filter(exit ->
+              exit.kind() == Observation.Exit.Kind.FINISHED && copy.faults().effective() == 0)
           .forEach(exit -> jobs.add(exit.service()));
       return;
     }
@@ -345,10 +342,9 @@ final class RecoveryEvidence {
         && steps.stream().allMatch(this::allowsNoDowntime)) {
       seen.requests
           .filter(all -> !all.isAnyStale())
-          .ifPresent(
-              all ->
-                  seen.stops.podsReplaced(
-                      all.outcomes(), faultNanos(), copy.faults().changedAtNanos()));
+          .ifPresent(all ->
+              seen.stops.podsReplaced(
+                  all.outcomes(), faultNanos(), copy.faults().changedAtNanos()));
     }
     Optional<Pods.Observations> cluster = pods.map(Pods::takeObservations);
     CheckEvidence all =
@@ -392,16 +388,14 @@ final class RecoveryEvidence {
     List<Diagnosis> diagnoses =
         Stream.of(result.outcome())
             .filter(Outcome::isFailure)
-            .map(
-                outcome ->
-                    outcome == Outcome.WARNED
-                        ? all.warnings().get(0)
-                        : explain(diagnosis(result, steps), cluster))
-            .map(
-                found ->
-                    refusals
-                        .map(words -> found.with(new Diagnosis.Line("outside", words)))
-                        .orElse(found))
+            .map(outcome ->
+                outcome == Outcome.WARNED
+                    ? all.warnings().get(0)
+                    : explain(diagnosis(result, steps), cluster))
+            .map(found ->
+                refusals
+                    .map(words -> found.with(new Diagnosis.Line("outside", words)))
+                    .orElse(found))
             .toList();
     String missedOutput =
         seen.call.flatMap(BrokenCall::failedRun).map(Observation::output).orElse("");

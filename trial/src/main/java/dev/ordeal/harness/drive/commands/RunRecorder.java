@@ -121,15 +121,14 @@ final class RunRecorder {
     attach();
     RecordedRun run = new RecordedRun(names, fault, copy::now);
     run.holdRequests(true);
-    return copy.await(
-        then ->
-            tests.begin(
-                Urgency.USUAL,
-                () -> {
-                  hearCalls(run);
-                  then.accept(run);
-                },
-                ended));
+    return copy.await(then ->
+        tests.begin(
+            Urgency.USUAL,
+            () -> {
+              hearCalls(run);
+              then.accept(run);
+            },
+            ended));
   }
 
   private void hearCalls(RecordedRun run) {

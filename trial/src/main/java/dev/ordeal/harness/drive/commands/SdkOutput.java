@@ -31,9 +31,8 @@ public final class SdkOutput {
   void read() {
     containers
         .byName()
-        .forEach(
-            (name, container) ->
-                container.newSdkLines().forEach(line -> parser.addLine(name, line)));
+        .forEach((name, container) ->
+            container.newSdkLines().forEach(line -> parser.addLine(name, line)));
   }
 
   /** Returns why an assertion may have been missed. */

@@ -161,9 +161,8 @@ final class SteppedRun {
     stack.poll(hasNews, Long.MAX_VALUE);
     Optional<Exchange> next = run.waitingRequest().filter(any -> ended.isEmpty());
     next.ifPresent(exchange -> stack.poll(exchange::isSent, stack.now() + PACKET_NANOS));
-    return next.flatMap(
-        exchange ->
-            TestRequest.in(run).stream().filter(each -> each.last().equals(exchange)).findFirst());
+    return next.flatMap(exchange ->
+        TestRequest.in(run).stream().filter(each -> each.last().equals(exchange)).findFirst());
   }
 
   private long patienceNanos(Call.Request name) {
@@ -191,10 +190,9 @@ final class SteppedRun {
         TestRequest.in(run).stream()
             .filter(each -> each.name().equals(name) && each.first().isSent())
             .findFirst()
-            .map(
-                original ->
-                    new RunAnswers.SentCopy(
-                        original, run.resend(original.first(), recorder.resender())));
+            .map(original ->
+                new RunAnswers.SentCopy(
+                    original, run.resend(original.first(), recorder.resender())));
     BooleanSupplier hasBegun =
         () -> isCopyAnswered() || run.causesCalls(copy.orElseThrow().exchange());
     stack.poll(hasBegun, stack.now() + beginNanos);

@@ -48,20 +48,19 @@ final class SuiteRunner {
    * command that exceeds the limit is killed.
    */
   void run(Duration limit, Urgency urgency, Runnable beginning, Consumer<Observation> then) {
-    enqueue(
-        () -> {
-          long due = scheduler.now();
-          Runnable run =
-              () -> {
-                beginning.run();
-                runNow(due, limit, then);
-              };
-          if (usesHost()) {
-            turns.awaitTurn(urgency, () -> scheduler.execute(run));
-          } else {
-            run.run();
-          }
-        });
+    enqueue(() -> {
+      long due = scheduler.now();
+      Runnable run =
+          () -> {
+            beginning.run();
+            runNow(due, limit, then);
+          };
+      if (usesHost()) {
+        turns.awaitTurn(urgency, () -> scheduler.execute(run));
+      } else {
+        run.run();
+      }
+    });
   }
 
   private boolean usesHost() {
@@ -94,11 +93,10 @@ final class SuiteRunner {
 
   /** Calls back once earlier runs have ended, and their callers have heard so. */
   void whenIdle(Runnable then) {
-    enqueue(
-        () -> {
-          next();
-          scheduler.execute(then);
-        });
+    enqueue(() -> {
+      next();
+      scheduler.execute(then);
+    });
   }
 
   private void enqueue(Runnable work) {

@@ -65,10 +65,8 @@ final class TestRuns {
             .setup()
             .filter(any -> !coordinator.hasKeptData())
             .map(command -> PlacedCheck.of(copy, command).subList(0, 1))
-            .map(
-                parts ->
-                    new SuiteRunner(
-                        copy.scheduler(), history, parts, OptionalInt::empty, coordinator));
+            .map(parts ->
+                new SuiteRunner(copy.scheduler(), history, parts, OptionalInt::empty, coordinator));
     tests =
         new SuiteRunner(
             copy.scheduler(),
@@ -182,10 +180,9 @@ final class TestRuns {
     // A service may have been starting while this copy waited, and no wait must shrink by that.
     coordinator
         .firstBaseline()
-        .ifPresent(
-            first ->
-                startNanos.replaceAll(
-                    (name, own) -> Math.max(own, first.startNanos().getOrDefault(name, 0L))));
+        .ifPresent(first ->
+            startNanos.replaceAll(
+                (name, own) -> Math.max(own, first.startNanos().getOrDefault(name, 0L))));
     baseline = Optional.of(new Baseline(lastRunNanos, startNanos));
     coordinator.tell(new CopyEvent.Started(baseline.get()));
   }

@@ -95,10 +95,9 @@ final class TrafficSource {
   Optional<RecoveryResult> harm() {
     return traffic
         .filter(CopyTraffic::isRateLimited)
-        .map(
-            any ->
-                blamed(
-                    "The requests that Ordeal repeats have hit a rate limit, which may also stop the tests. To send no such requests, add --set traffic=tests."))
+        .map(any ->
+            blamed(
+                "The requests that Ordeal repeats have hit a rate limit, which may also stop the tests. To send no such requests, add --set traffic=tests."))
         .or(() -> harm);
   }
 

@@ -40,10 +40,8 @@ record DnsFault(Containers containers, String node) implements FaultInjection {
   public Optional<Evidence> effectSoFar() {
     return Optional.of(containers.droppedLookUps(node))
         .filter(count -> count > 0)
-        .map(
-            count ->
-                seen(
-                    Evidence.Status.INSTALLED, Phrases.count(count, "look-up") + " got no answer"));
+        .map(count ->
+            seen(Evidence.Status.INSTALLED, Phrases.count(count, "look-up") + " got no answer"));
   }
 
   @Override

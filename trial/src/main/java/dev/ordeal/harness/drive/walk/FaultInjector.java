@@ -176,11 +176,10 @@ public class FaultInjector {
                 !runs(node) && inForce.get(node).injection().equals(stop) ? alone : List.of(),
                 then);
     Join stopped =
-        new Join(
-            () -> {
-              tests.ifPresent(listener -> listener.stopped(node));
-              change.accept(start);
-            });
+        new Join(() -> {
+          tests.ifPresent(listener -> listener.stopped(node));
+          change.accept(start);
+        });
     begin(node, stop, deployment.cluster(), stopped);
     inForce.put(node, new InForce(numbers, stop, cluster));
     stopped.run();
@@ -205,23 +204,18 @@ public class FaultInjector {
         start ->
             ((Containers) deployment)
                 .recreate(node)
-                .whenComplete(
-                    (files, failure) ->
-                        deployment
-                            .loop()
-                            .execute(
-                                () -> {
-                                  if (failure != null) {
-                                    throw new IllegalStateException(
-                                        failure.getCause().getMessage(), failure);
-                                  }
-                                  DiscardedFiles.of(node, files).ifPresent(discarded);
-                                  note(
-                                      WalkStep.Recreate.WORD,
-                                      List.of(node),
-                                      "it has a new container");
-                                  start.run();
-                                })),
+                .whenComplete((files, failure) ->
+                    deployment
+                        .loop()
+                        .execute(() -> {
+                          if (failure != null) {
+                            throw new IllegalStateException(
+                                failure.getCause().getMessage(), failure);
+                          }
+                          DiscardedFiles.of(node, files).ifPresent(discarded);
+                          note(WalkStep.Recreate.WORD, List.of(node), "it has a new container");
+                          start.run();
+                        })),
         then);
   }
 
@@ -260,13 +254,10 @@ public class FaultInjector {
     PodInjection fault = new PodInjection(step, node, new CompletableFuture<>());
     Runnable end = step.kind() == PodFault.SCALE_DOWN ? then : () -> goOn(List.of(node), then);
     Join begun =
-        new Join(
-            () ->
-                afterPods(
-                    ((Pods) deployment)
-                        .inject(step.kind(), node)
-                        .thenApply(fault.effect()::complete),
-                    end));
+        new Join(() ->
+            afterPods(
+                ((Pods) deployment).inject(step.kind(), node).thenApply(fault.effect()::complete),
+                end));
     begin(node, fault, begun);
     begun.run();
   }
@@ -281,17 +272,15 @@ public class FaultInjector {
   }
 
   private void afterPods(CompletionStage<?> work, Runnable then) {
-    work.whenComplete(
-        (any, failure) ->
-            deployment
-                .loop()
-                .execute(
-                    () -> {
-                      if (failure != null) {
-                        throw new IllegalStateException(failure.getMessage(), failure);
-                      }
-                      then.run();
-                    }));
+    work.whenComplete((any, failure) ->
+        deployment
+            .loop()
+            .execute(() -> {
+              if (failure != null) {
+                throw new IllegalStateException(failure.getMessage(), failure);
+              }
+              then.run();
+            }));
   }
 
   /** Keeps a fault in force while some work lasts. */
@@ -374,12 +363,11 @@ public class FaultInjector {
       out(new WalkStep.Out(Way.PAUSE, Victims.of(fault)), then);
     } else {
       Join ended =
-          new Join(
-              () -> {
-                Join all = new Join(then);
-                begin(place(fault), fault, isLateLink(fault) ? cluster : deployment.cluster(), all);
-                all.run();
-              });
+          new Join(() -> {
+            Join all = new Join(then);
+            begin(place(fault), fault, isLateLink(fault) ? cluster : deployment.cluster(), all);
+            all.run();
+          });
       end(place(fault), ended);
       ended.run();
     }
@@ -528,9 +516,8 @@ public class FaultInjector {
 
   private static List<Link> links(List<String> from, List<String> to) {
     return from.stream()
-        .flatMap(
-            one ->
-                to.stream().filter(other -> !other.equals(one)).map(other -> new Link(one, other)))
+        .flatMap(one ->
+            to.stream().filter(other -> !other.equals(one)).map(other -> new Link(one, other)))
         .toList();
   }
 
@@ -583,10 +570,9 @@ public class FaultInjector {
     if (injectedCut.isPresent()) {
       FaultInjection other = injectedCut.get();
       ((Map<?, ?>) other.details().get("deaf"))
-          .forEach(
-              (to, from) ->
-                  deaf.computeIfAbsent(to.toString(), any -> new LinkedHashSet<>())
-                      .addAll(((List<?>) from).stream().map(Object::toString).toList()));
+          .forEach((to, from) ->
+              deaf.computeIfAbsent(to.toString(), any -> new LinkedHashSet<>())
+                  .addAll(((List<?>) from).stream().map(Object::toString).toList()));
       nodes.addAll(Victims.of(other));
       what.add(other.what());
     }
@@ -654,14 +640,13 @@ public class FaultInjector {
     nemesis.begin(numbers, injection, () -> effect, all.one());
     injection
         .inject(on)
-        .whenComplete(
-            (seen, failure) -> {
-              if (failure == null) {
-                effect.complete(seen);
-              } else {
-                effect.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((seen, failure) -> {
+          if (failure == null) {
+            effect.complete(seen);
+          } else {
+            effect.completeExceptionally(failure);
+          }
+        });
   }
 
   private void end(String place, Join all) {

@@ -38,11 +38,9 @@ record OutsideOutage(Egress egress, String what) implements FaultInjection {
   public Optional<Evidence> effectSoFar() {
     return Optional.of(egress.refusedInOutage())
         .filter(count -> count > 0)
-        .map(
-            count ->
-                seen(
-                    Evidence.Status.INSTALLED,
-                    "Ordeal refused " + Phrases.count(count, "connection")));
+        .map(count ->
+            seen(
+                Evidence.Status.INSTALLED, "Ordeal refused " + Phrases.count(count, "connection")));
   }
 
   @Override

@@ -34,10 +34,9 @@ record StepFault(
         () ->
             Optional.of(hits.getAsInt())
                 .filter(count -> count > 0)
-                .map(
-                    count ->
-                        (isOverlap ? "the requests overlapped " : "the call was broken ")
-                            + Phrases.count(count, "time")));
+                .map(count ->
+                    (isOverlap ? "the requests overlapped " : "the call was broken ")
+                        + Phrases.count(count, "time")));
   }
 
   @Override

@@ -98,12 +98,11 @@ public final class Traps implements Predicate<ProgramEvent> {
   /** Returns the events since then. */
   public List<RoleEvent.Seen> seen() {
     return faultsAt.entrySet().stream()
-        .map(
-            each ->
-                new RoleEvent.Seen(
-                    each.getKey(),
-                    !ofStart.contains(each.getKey().kind()),
-                    List.copyOf(each.getValue())))
+        .map(each ->
+            new RoleEvent.Seen(
+                each.getKey(),
+                !ofStart.contains(each.getKey().kind()),
+                List.copyOf(each.getValue())))
         .toList();
   }
 

@@ -173,15 +173,13 @@ final class WalkActions {
   /** Returns a sentence for each action that the walk was to test, and did not. */
   List<Doubt> doubts() {
     List<Doubt> doubts = new ArrayList<>(members.doubts());
-    failures.forEach(
-        (kind, reason) -> {
-          if (!succeeded.contains(kind)) {
-            doubts.add(
-                Doubt.of(
-                    "The action '%s' never succeeded: %s."
-                        .formatted(kind, Secrets.masked(reason))));
-          }
-        });
+    failures.forEach((kind, reason) -> {
+      if (!succeeded.contains(kind)) {
+        doubts.add(
+            Doubt.of(
+                "The action '%s' never succeeded: %s.".formatted(kind, Secrets.masked(reason))));
+      }
+    });
     return doubts;
   }
 }

@@ -91,14 +91,13 @@ final class WalkMembers {
   /** Returns every membership that some node may believe in, given the initial groups. */
   List<List<String>> groups(List<List<String>> first) {
     List<List<String>> possible = new ArrayList<>(List.of(settled(nodes)));
-    changes.forEach(
-        (node, phase) -> {
-          if (phase != Phase.REMOVED) {
-            for (List<String> others : List.copyOf(possible)) {
-              possible.add(Stream.concat(others.stream(), Stream.of(node)).toList());
-            }
-          }
-        });
+    changes.forEach((node, phase) -> {
+      if (phase != Phase.REMOVED) {
+        for (List<String> others : List.copyOf(possible)) {
+          possible.add(Stream.concat(others.stream(), Stream.of(node)).toList());
+        }
+      }
+    });
     return changes.isEmpty() ? first : possible;
   }
 
@@ -168,9 +167,8 @@ final class WalkMembers {
   /** After overlapping removals, finishes the other node's pending change before this one joins. */
   private String nextToChange(String wanted) {
     return changes.keySet().stream()
-        .filter(
-            node ->
-                is(wanted, Phase.REMOVED) && !is(node, Phase.REMOVED) && !is(node, Phase.STARTED))
+        .filter(node ->
+            is(wanted, Phase.REMOVED) && !is(node, Phase.REMOVED) && !is(node, Phase.STARTED))
         .findFirst()
         .orElse(wanted);
   }
@@ -179,14 +177,13 @@ final class WalkMembers {
     String node = nextToChange(wanted);
     Phase phase = changes.get(node);
     Runnable next =
-        turn.ifItLasts(
-            () -> {
-              if (is(node, phase)) {
-                then.run();
-              } else {
-                advance(wanted, turn, then);
-              }
-            });
+        turn.ifItLasts(() -> {
+          if (is(node, phase)) {
+            then.run();
+          } else {
+            advance(wanted, turn, then);
+          }
+        });
     switch (phase) {
       case LEAVING -> remove(node, next);
       case REMOVED -> {
@@ -244,11 +241,10 @@ final class WalkMembers {
         .scheduler()
         .schedule(
             trial.scheduler().now() + SPREAD_NANOS,
-            turn.ifItLasts(
-                () -> {
-                  changes.clear();
-                  then.run();
-                }));
+            turn.ifItLasts(() -> {
+              changes.clear();
+              then.run();
+            }));
   }
 
   private void act(Verb verb, String node, Phase ifDone, Runnable then) {

@@ -170,12 +170,11 @@ public final class Walker implements Walk.Position {
     return () ->
         trial
             .scheduler()
-            .execute(
-                () -> {
-                  if (own == turn) {
-                    next();
-                  }
-                });
+            .execute(() -> {
+              if (own == turn) {
+                next();
+              }
+            });
   }
 
   private void next() {
@@ -247,10 +246,8 @@ public final class Walker implements Walk.Position {
     } else if (step instanceof WalkStep.OfPods pods) {
       commands
           .orElseThrow()
-          .injecting(
-              () ->
-                  each(
-                      step.nodes(), (node, rest) -> faults.injectIntoPods(pods, node, rest), then));
+          .injecting(() ->
+              each(step.nodes(), (node, rest) -> faults.injectIntoPods(pods, node, rest), then));
     } else if (step instanceof WalkStep.Fast) {
       faults.fast(then);
     } else if (step instanceof WalkStep.Wait wait) {
@@ -454,12 +451,11 @@ public final class Walker implements Walk.Position {
         answered -> {
           // Where not every node serves, an answer is all that a returning node can show.
           in().stream()
-              .filter(
-                  node ->
-                      answered
-                          && (serving() != Liveness.Serving.ALL
-                              || !hasClients(node)
-                              || clients.hasJustServed(node)))
+              .filter(node ->
+                  answered
+                      && (serving() != Liveness.Serving.ALL
+                          || !hasClients(node)
+                          || clients.hasJustServed(node)))
               .forEach(node -> recovering.noteServed(node, nowNanos()));
           then.accept(answered);
         };
@@ -733,12 +729,11 @@ public final class Walker implements Walk.Position {
   public List<TakenStep> steps() {
     return taken.stream()
         .filter(Taken::happened)
-        .map(
-            step ->
-                new TakenStep(
-                    step.trap().<WalkStep>map(Traps.Trap::step).orElse(step.step()),
-                    step.atNanos(),
-                    step.cost()))
+        .map(step ->
+            new TakenStep(
+                step.trap().<WalkStep>map(Traps.Trap::step).orElse(step.step()),
+                step.atNanos(),
+                step.cost()))
         .toList();
   }
 }

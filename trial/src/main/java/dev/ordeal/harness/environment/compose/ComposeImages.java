@@ -42,12 +42,11 @@ record ComposeImages(Map<String, String> digests) {
     try {
       return ImageCache.ofThisUser()
           .find(digests.get(service))
-          .orElseThrow(
-              () ->
-                  new EnvironmentException(
-                      "the image of service "
-                          + service
-                          + " was deleted from the cache: run the command again"));
+          .orElseThrow(() ->
+              new EnvironmentException(
+                  "the image of service "
+                      + service
+                      + " was deleted from the cache: run the command again"));
     } catch (EnvironmentException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
@@ -61,9 +60,8 @@ record ComposeImages(Map<String, String> digests) {
   String text() {
     Map<String, String> users = new LinkedHashMap<>();
     new TreeMap<>(digests)
-        .forEach(
-            (service, digest) ->
-                users.merge(digest, service, (earlier, next) -> earlier + "+" + next));
+        .forEach((service, digest) ->
+            users.merge(digest, service, (earlier, next) -> earlier + "+" + next));
     return users.entrySet().stream()
         .map(image -> image.getValue() + "@" + shortened(image.getKey()))
         .collect(Collectors.joining(","));

@@ -41,14 +41,13 @@ final class ComposeKeys {
     ComposeKeys keys = new ComposeKeys(config);
     Map<String, String> refusals = new TreeMap<>();
     ComposeValues.entries(config.path("services"))
-        .forEach(
-            (name, service) -> {
-              try {
-                keys.checkService(new ComposeService(name, service));
-              } catch (NotSimulatedException e) {
-                refusals.put(name, e.getMessage());
-              }
-            });
+        .forEach((name, service) -> {
+          try {
+            keys.checkService(new ComposeService(name, service));
+          } catch (NotSimulatedException e) {
+            refusals.put(name, e.getMessage());
+          }
+        });
     if (!refusals.isEmpty()) {
       boolean leavesNothing = refusals.size() == config.path("services").size();
       throw new NotSimulatedException(
@@ -69,10 +68,9 @@ final class ComposeKeys {
     networks.forEach(name -> refused.addAll(checkDefinition("networks", name)));
     for (String section : List.of("volumes", "configs", "secrets")) {
       keys.path(section)
-          .forEach(
-              entry ->
-                  refused.addAll(
-                      checkDefinition(section, entry.path("source").asText(entry.asText()))));
+          .forEach(entry ->
+              refused.addAll(
+                  checkDefinition(section, entry.path("source").asText(entry.asText()))));
     }
     if (!refused.isEmpty()) {
       throw new NotSimulatedException(service.name(), "'" + String.join("' and '", refused) + "'");

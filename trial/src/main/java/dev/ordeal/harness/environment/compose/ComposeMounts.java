@@ -34,10 +34,9 @@ record ComposeMounts(JsonNode config) {
     Map<String, MountSource> mounts = new TreeMap<>();
     imageVolumes
         .apply(service.name())
-        .forEach(
-            path ->
-                mounts.put(
-                    MountSource.normal(path), MountSource.anonymous(replica.name(), path, false)));
+        .forEach(path ->
+            mounts.put(
+                MountSource.normal(path), MountSource.anonymous(replica.name(), path, false)));
     for (String from : ComposeValues.texts(service.keys().path("volumes_from"))) {
       if (from.startsWith("container:")) {
         throw new NotSimulatedException(service.name(), "'volumes_from: " + from + "'");
@@ -47,26 +46,24 @@ record ComposeMounts(JsonNode config) {
       of(
               new Replica(new ComposeService(other, config.path("services").path(other)), 1),
               imageVolumes)
-          .forEach(
-              (path, source) -> {
-                if (source instanceof Named named) {
-                  mounts.put(path, new Named(named.volume(), named.readOnly() || readOnly));
-                } else if (source instanceof Bound bound) {
-                  mounts.put(path, new Bound(bound.file(), bound.readOnly() || readOnly));
-                } else if (source instanceof MountSource.EngineSocket) {
-                  mounts.put(path, source);
-                }
-              });
+          .forEach((path, source) -> {
+            if (source instanceof Named named) {
+              mounts.put(path, new Named(named.volume(), named.readOnly() || readOnly));
+            } else if (source instanceof Bound bound) {
+              mounts.put(path, new Bound(bound.file(), bound.readOnly() || readOnly));
+            } else if (source instanceof MountSource.EngineSocket) {
+              mounts.put(path, source);
+            }
+          });
     }
     for (VolumeMount volume : service.volumes()) {
       mounts.put(MountSource.normal(volume.target()), source(replica, volume));
     }
     ComposeValues.texts(service.keys().path("tmpfs"))
-        .forEach(
-            entry ->
-                mounts.put(
-                    MountSource.normal(entry.split(":", 2)[0]),
-                    new InMemory(entry.replaceFirst("[^:]*:?", ""))));
+        .forEach(entry ->
+            mounts.put(
+                MountSource.normal(entry.split(":", 2)[0]),
+                new InMemory(entry.replaceFirst("[^:]*:?", ""))));
     mounts.putAll(files(service, "configs", "/"));
     mounts.putAll(files(service, "secrets", "/run/secrets"));
     return mounts;
@@ -124,10 +121,8 @@ record ComposeMounts(JsonNode config) {
 
   private int containersWith(String volume) {
     return Stack.of(config).services().stream()
-        .filter(
-            service ->
-                service.volumes().stream()
-                    .anyMatch(each -> each.volume().equals(Optional.of(volume))))
+        .filter(service ->
+            service.volumes().stream().anyMatch(each -> each.volume().equals(Optional.of(volume))))
         .mapToInt(ComposeService::replicas)
         .sum();
   }
@@ -155,11 +150,10 @@ record ComposeMounts(JsonNode config) {
       files.put(
           target,
           file.or(() -> content.map(text -> new Text(text, mode, owner)))
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "service %s uses '%s: %s', whose file or variable is missing"
-                              .formatted(service.name(), section, name))));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "service %s uses '%s: %s', whose file or variable is missing"
+                          .formatted(service.name(), section, name))));
     }
     return files;
   }

@@ -107,24 +107,21 @@ public final class ComposeNetworks {
   private void takeFixedAddress(Replica replica) {
     String service = replica.service().name();
     networks(replica.service())
-        .forEach(
-            (network, settings) -> {
-              ComposeValues.text(settings.path("ipv4_address"))
-                  .ifPresent(
-                      text -> {
-                        Optional<Address> address =
-                            Address.parse(text + "/" + subnet(List.of(network)).prefixBits());
-                        if (address.isEmpty() || !taken.add(address.get().bits())) {
-                          throw new IllegalArgumentException(
-                              "service %s needs an 'ipv4_address' that no other container has, not '%s'"
-                                  .formatted(service, text));
-                        }
-                        if (addresses.put(replica.name(), address.get()) != null) {
-                          throw new NotSimulatedException(
-                              service, "'ipv4_address' in several networks");
-                        }
-                      });
-            });
+        .forEach((network, settings) -> {
+          ComposeValues.text(settings.path("ipv4_address"))
+              .ifPresent(text -> {
+                Optional<Address> address =
+                    Address.parse(text + "/" + subnet(List.of(network)).prefixBits());
+                if (address.isEmpty() || !taken.add(address.get().bits())) {
+                  throw new IllegalArgumentException(
+                      "service %s needs an 'ipv4_address' that no other container has, not '%s'"
+                          .formatted(service, text));
+                }
+                if (addresses.put(replica.name(), address.get()) != null) {
+                  throw new NotSimulatedException(service, "'ipv4_address' in several networks");
+                }
+              });
+        });
   }
 
   private Address takeFreeAddress(Replica replica, int first) {
@@ -154,39 +151,34 @@ public final class ComposeNetworks {
         .forEach(link -> everywhere.add(link.substring(link.indexOf(':') + 1)));
     Map<String, List<String>> names = new TreeMap<>();
     networks(service)
-        .forEach(
-            (network, settings) ->
-                names.put(
-                    definitions.path(network).path("name").asText("ordeal_" + network),
-                    Stream.concat(
-                            everywhere.stream(),
-                            ComposeValues.texts(settings.path("aliases")).stream())
-                        .toList()));
+        .forEach((network, settings) ->
+            names.put(
+                definitions.path(network).path("name").asText("ordeal_" + network),
+                Stream.concat(
+                        everywhere.stream(), ComposeValues.texts(settings.path("aliases")).stream())
+                    .toList()));
     return names;
   }
 
   private Map<String, InetAddress> extraHosts(ComposeService service) {
     Map<String, InetAddress> hosts = new TreeMap<>();
     ComposeValues.entries(service.keys().path("extra_hosts"))
-        .forEach(
-            (key, value) -> {
-              String entry =
-                  key
-                      + ComposeValues.texts(value).stream()
-                          .findFirst()
-                          .map(address -> "=" + address)
-                          .orElse("");
-              String[] parts = entry.split("[:=] *", 2);
-              hosts.put(
-                  parts[0],
-                  Address.parse(parts[parts.length - 1] + "/32")
-                      .or(() -> Optional.of(gateway).filter(any -> entry.endsWith("host-gateway")))
-                      .orElseThrow(
-                          () ->
-                              new NotSimulatedException(
-                                  service.name(), "'extra_hosts: " + entry + "'"))
-                      .inet());
-            });
+        .forEach((key, value) -> {
+          String entry =
+              key
+                  + ComposeValues.texts(value).stream()
+                      .findFirst()
+                      .map(address -> "=" + address)
+                      .orElse("");
+          String[] parts = entry.split("[:=] *", 2);
+          hosts.put(
+              parts[0],
+              Address.parse(parts[parts.length - 1] + "/32")
+                  .or(() -> Optional.of(gateway).filter(any -> entry.endsWith("host-gateway")))
+                  .orElseThrow(() ->
+                      new NotSimulatedException(service.name(), "'extra_hosts: " + entry + "'"))
+                  .inet());
+        });
     return hosts;
   }
 }

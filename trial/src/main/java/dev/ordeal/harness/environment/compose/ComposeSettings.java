@@ -77,10 +77,8 @@ final class ComposeSettings {
     Settings ofClients = clients.settings();
     List<Setting<?>> ours =
         own.declared().stream()
-            .filter(
-                setting ->
-                    !Judge.of(clients).hasClients()
-                        || !HostAccess.SETTINGS.contains(setting.name()))
+            .filter(setting ->
+                !Judge.of(clients).hasClients() || !HostAccess.SETTINGS.contains(setting.name()))
             .toList();
     Stream<Setting<?>> visible =
         ofClients.declared().stream().filter(setting -> !isOwn(ofClients, setting.name()));

@@ -40,11 +40,8 @@ record ComposeSystem(Stack stack, ComposeNetworks networks, ComposeMounts mounts
   List<Path> mountedPaths() {
     return stack.replicas().stream()
         .flatMap(replica -> mounts.of(replica, any -> List.of()).values().stream())
-        .flatMap(
-            source ->
-                source instanceof MountSource.Bound bound
-                    ? Stream.of(bound.file())
-                    : Stream.empty())
+        .flatMap(source ->
+            source instanceof MountSource.Bound bound ? Stream.of(bound.file()) : Stream.empty())
         .distinct()
         .toList();
   }
@@ -53,12 +50,11 @@ record ComposeSystem(Stack stack, ComposeNetworks networks, ComposeMounts mounts
   List<String> paths(
       Collection<Replica> some, Function<String, CachedImage> images, Predicate<MountSource> kind) {
     return some.stream()
-        .flatMap(
-            replica ->
-                mounts
-                    .of(replica, service -> images.apply(service).config().volumes())
-                    .entrySet()
-                    .stream())
+        .flatMap(replica ->
+            mounts
+                .of(replica, service -> images.apply(service).config().volumes())
+                .entrySet()
+                .stream())
         .filter(mount -> kind.test(mount.getValue()))
         .map(Map.Entry::getKey)
         .distinct()

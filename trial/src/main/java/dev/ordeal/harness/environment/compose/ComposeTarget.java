@@ -251,12 +251,11 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
     return new ComposeTarget(
         ofClients.isEmpty() ? clients : clients.with(ofClients),
         StackSettings.given(own, ComposeSettings.TESTS)
-            .map(
-                tests ->
-                    own.with(
-                        ComposeSettings.FILES,
-                        SuiteChoice.filesFor(
-                            tests, own.get(ComposeSettings.FILES), stackOf(clients, own))))
+            .map(tests ->
+                own.with(
+                    ComposeSettings.FILES,
+                    SuiteChoice.filesFor(
+                        tests, own.get(ComposeSettings.FILES), stackOf(clients, own))))
             .orElse(own),
         host);
   }
@@ -287,10 +286,9 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
   }
 
   public SimulatedStack simulation() {
-    return simulated.orElseThrow(
-        () ->
-            new IllegalArgumentException(
-                "it was recorded on Docker: give it to replay or recheck with --on docker"));
+    return simulated.orElseThrow(() ->
+        new IllegalArgumentException(
+            "it was recorded on Docker: give it to replay or recheck with --on docker"));
   }
 
   public Stack stack() {
@@ -408,11 +406,10 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
   public List<Service> services() {
     Map<String, List<String>> kinds = layout.group(layout.nodes().keySet(), ComposeService::kind);
     return layout.group(layout.nodes().keySet(), ComposeService::name).values().stream()
-        .map(
-            nodes -> {
-              ComposeService service = layout.nodes().get(nodes.get(0)).service();
-              return service(service, nodes, !kinds.get(service.kind()).equals(nodes));
-            })
+        .map(nodes -> {
+          ComposeService service = layout.nodes().get(nodes.get(0)).service();
+          return service(service, nodes, !kinds.get(service.kind()).equals(nodes));
+        })
         .toList();
   }
 
@@ -501,11 +498,10 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
     boolean byNode = named.containsKey(host) && !stack.names().contains(host);
     String name = byNode ? host : layout.all().get(host).service().name();
     return ports.stream()
-        .map(
-            port ->
-                port.equals(ports.get(0))
-                    ? new Port(port.name(), named.getOrDefault(name, port.number()), port.role())
-                    : port)
+        .map(port ->
+            port.equals(ports.get(0))
+                ? new Port(port.name(), named.getOrDefault(name, port.number()), port.role())
+                : port)
         .toList();
   }
 
@@ -521,9 +517,8 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
     List<String> awaited = stack.awaited(ComposeService.Condition.SERVICE_HEALTHY);
     return stack.services().stream()
         .filter(service -> awaited.contains(service.name()))
-        .flatMap(
-            service ->
-                service.health().appliedTo(simulation().image(service.name()).config()).stream())
+        .flatMap(service ->
+            service.health().appliedTo(simulation().image(service.name()).config()).stream())
         .map(ImageConfig.HealthCheck::interval)
         .reduce(
             clients
@@ -535,30 +530,25 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
   @Override
   public Optional<Target> upgraded() {
     return upgradeTo()
-        .map(
-            next ->
-                with(
-                    Map.of(
-                        ChosenImage.SETTING.name(),
-                        next,
-                        UPGRADE_TO.name(),
-                        UPGRADE_TO.standard())));
+        .map(next ->
+            with(
+                Map.of(
+                    ChosenImage.SETTING.name(), next, UPGRADE_TO.name(), UPGRADE_TO.standard())));
   }
 
   @Override
   public Map<String, String> nextImages() {
     Map<String, String> next = new TreeMap<>();
     upgradeTo()
-        .ifPresent(
-            image ->
-                Stack.getting(
-                        image,
-                        layout.serving().stream()
-                            .map(layout.nodes()::get)
-                            .map(Replica::service)
-                            .toList(),
-                        each -> each.text("image").orElse(each.name()))
-                    .forEach(service -> next.put(service.name(), image)));
+        .ifPresent(image ->
+            Stack.getting(
+                    image,
+                    layout.serving().stream()
+                        .map(layout.nodes()::get)
+                        .map(Replica::service)
+                        .toList(),
+                    each -> each.text("image").orElse(each.name()))
+                .forEach(service -> next.put(service.name(), image)));
     return next;
   }
 

@@ -18,13 +18,13 @@ public final class NoTestsException extends IllegalArgumentException {
   /** Returns the lines that would give the file a smoke test. */
   public String example() {
     return """
-        services:
-          tests:
-            image: curlimages/curl
-            command: curl -fsS --max-time 5 http://%s:PORT/
-            depends_on: [%1$s]
-            profiles: [tests]
-        """
+    services:
+      tests:
+        image: curlimages/curl
+        command: curl -fsS --max-time 5 http://%s:PORT/
+        depends_on: [%1$s]
+        profiles: [tests]
+    """
         .formatted(service);
   }
 }

@@ -31,13 +31,12 @@ record ServiceContainer(ComposeService service) {
   private ContainerOptions options() {
     Map<Ulimit, Ulimit.Limit> limits = new TreeMap<>();
     ComposeValues.entries(service.keys().path("ulimits"))
-        .forEach(
-            (resource, limit) ->
-                limits.put(
-                    ContainerDefinition.ulimit(resource),
-                    new Ulimit.Limit(
-                        limit.path("soft").asLong(limit.asLong()),
-                        limit.path("hard").asLong(limit.asLong()))));
+        .forEach((resource, limit) ->
+            limits.put(
+                ContainerDefinition.ulimit(resource),
+                new Ulimit.Limit(
+                    limit.path("soft").asLong(limit.asLong()),
+                    limit.path("hard").asLong(limit.asLong()))));
     return new ContainerOptions(
         ComposeValues.texts(service.keys().path("group_add")),
         limits,
@@ -53,9 +52,8 @@ record ServiceContainer(ComposeService service) {
   private static Exec hook(JsonNode hook) {
     Map<String, String> variables = new TreeMap<>();
     ComposeValues.entries(hook.path("environment"))
-        .forEach(
-            (variable, value) ->
-                ComposeValues.text(value).ifPresent(text -> variables.put(variable, text)));
+        .forEach((variable, value) ->
+            ComposeValues.text(value).ifPresent(text -> variables.put(variable, text)));
     return new Exec(
         ComposeValues.command(hook.path("command")).orElse(List.of()),
         variables,

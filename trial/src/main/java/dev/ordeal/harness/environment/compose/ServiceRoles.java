@@ -136,18 +136,17 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
   public boolean mayHaveJob() {
     return target.suite().isPresent()
         && states.stream()
-            .anyMatch(
-                state ->
-                    !state.finished()
-                        && !runsTests(state)
-                        && state.openPorts().isEmpty()
-                        && !target
-                            .layout()
-                            .all()
-                            .get(state.host())
-                            .service()
-                            .restartPolicy()
-                            .afterSuccess());
+            .anyMatch(state ->
+                !state.finished()
+                    && !runsTests(state)
+                    && state.openPorts().isEmpty()
+                    && !target
+                        .layout()
+                        .all()
+                        .get(state.host())
+                        .service()
+                        .restartPolicy()
+                        .afterSuccess());
   }
 
   private boolean runsTests(ServiceState state) {

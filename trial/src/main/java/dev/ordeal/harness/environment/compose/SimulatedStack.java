@@ -37,15 +37,13 @@ public final class SimulatedStack {
     ComposeImages ofFile = new ComposeImages(snapshot.digests());
     images =
         ChosenImage.name(given)
-            .map(
-                image ->
-                    ofFile.replacing(servingReplicas(), image, snapshot.otherImages().get(image)))
+            .map(image ->
+                ofFile.replacing(servingReplicas(), image, snapshot.otherImages().get(image)))
             .orElse(ofFile);
     String upgrade =
         upgradeTo()
-            .map(
-                image ->
-                    ",upgrade-to@" + ComposeImages.shortened(snapshot.otherImages().get(image)))
+            .map(image ->
+                ",upgrade-to@" + ComposeImages.shortened(snapshot.otherImages().get(image)))
             .orElse("");
     recorded =
         given
@@ -161,24 +159,21 @@ public final class SimulatedStack {
     return Stream.concat(
             changed
                 .apply(ComposeSettings.IMAGES)
-                .map(
-                    then ->
-                        "NOT the same images as recorded: %s then, and %s now"
-                            .formatted(then, recorded.get(ComposeSettings.IMAGES))),
+                .map(then ->
+                    "NOT the same images as recorded: %s then, and %s now"
+                        .formatted(then, recorded.get(ComposeSettings.IMAGES))),
             changed
                 .apply(ComposeSettings.CONFIG)
-                .map(
-                    any ->
-                        "NOT the same configuration as recorded: a command, a variable, a mounted file or another setting of a service differs"))
+                .map(any ->
+                    "NOT the same configuration as recorded: a command, a variable, a mounted file or another setting of a service differs"))
         .toList();
   }
 
   /** Returns a service that an upgrade replaces, and that has no volume. */
   Optional<String> losingData(SimulatedStack next) {
     return servingReplicas().stream()
-        .filter(
-            replica ->
-                system.paths(List.of(replica), images::of, ComposeMounts::keepsData).isEmpty())
+        .filter(replica ->
+            system.paths(List.of(replica), images::of, ComposeMounts::keepsData).isEmpty())
         .map(replica -> replica.service().name())
         .filter(name -> !next.images.digests().get(name).equals(images.digests().get(name)))
         .findFirst();

@@ -145,14 +145,13 @@ record SuiteChoice(
 
   private List<TestSuite.InService> healthChecks(Stream<ComposeService> services) {
     return services
-        .<TestSuite.InService>flatMap(
-            service ->
-                Stream.concat(
-                    Stream.of(service.publishedPorts())
-                        .filter(ports -> !ports.isEmpty())
-                        .map(ports -> new TestSuite.OpenPort(service.name(), ports)),
-                    service.health().appliedTo(images.apply(service.name())).stream()
-                        .map(check -> new TestSuite.Command(service.name(), check.command()))))
+        .<TestSuite.InService>flatMap(service ->
+            Stream.concat(
+                Stream.of(service.publishedPorts())
+                    .filter(ports -> !ports.isEmpty())
+                    .map(ports -> new TestSuite.OpenPort(service.name(), ports)),
+                service.health().appliedTo(images.apply(service.name())).stream()
+                    .map(check -> new TestSuite.Command(service.name(), check.command()))))
         .toList();
   }
 }

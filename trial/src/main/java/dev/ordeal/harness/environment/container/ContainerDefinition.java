@@ -122,18 +122,17 @@ public final class ContainerDefinition {
   /** Returns what the simulated kernel needs. */
   public Container container(Volumes volumes) {
     List<Mount> mounted = new ArrayList<>();
-    mounts.forEach(
-        (path, source) -> {
-          if (source instanceof MountSource.Named named) {
-            mounted.add(new Mount.OfVolume(path, volumes.named(named.volume()), named.readOnly()));
-          } else if (source instanceof MountSource.Bound bound) {
-            mounted.add(new Mount.OfVolume(path, volumes.copyOf(bound.file()), bound.readOnly()));
-          } else if (source instanceof MountSource.InMemory tmpfs) {
-            mounted.add(tmpfs.at(path, image.files()));
-          } else if (source instanceof MountSource.EngineSocket) {
-            mounted.add(new Mount.Socket(path));
-          }
-        });
+    mounts.forEach((path, source) -> {
+      if (source instanceof MountSource.Named named) {
+        mounted.add(new Mount.OfVolume(path, volumes.named(named.volume()), named.readOnly()));
+      } else if (source instanceof MountSource.Bound bound) {
+        mounted.add(new Mount.OfVolume(path, volumes.copyOf(bound.file()), bound.readOnly()));
+      } else if (source instanceof MountSource.InMemory tmpfs) {
+        mounted.add(tmpfs.at(path, image.files()));
+      } else if (source instanceof MountSource.EngineSocket) {
+        mounted.add(new Mount.Socket(path));
+      }
+    });
     ImageConfig config = image.config();
     return new Container(
         image.files(),
@@ -160,12 +159,11 @@ public final class ContainerDefinition {
           "container " + name + " needs a command, since its image has none");
     }
     Map<String, MountSource.Text> files = new TreeMap<>();
-    mounts.forEach(
-        (path, source) -> {
-          if (source instanceof MountSource.Text text) {
-            files.put(path, text);
-          }
-        });
+    mounts.forEach((path, source) -> {
+      if (source instanceof MountSource.Text text) {
+        files.put(path, text);
+      }
+    });
     return new ContainerSpec(
         container(volumes), words, variables(), files, network, healthCheck, restart, startHooks);
   }

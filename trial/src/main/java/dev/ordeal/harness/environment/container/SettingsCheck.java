@@ -64,14 +64,13 @@ public final class SettingsCheck {
   private Stream<String> below(String path, String name, JsonNode settings) {
     return settings
         .propertyStream()
-        .flatMap(
-            entry -> {
-              String key = entry.getKey();
-              boolean isAnyName = !knows(path + key) && knows(path + "*");
-              return key.startsWith("x-") && !isAnyName
-                  ? Stream.empty()
-                  : check(path + (isAnyName ? "*" : key), name + key, entry.getValue());
-            });
+        .flatMap(entry -> {
+          String key = entry.getKey();
+          boolean isAnyName = !knows(path + key) && knows(path + "*");
+          return key.startsWith("x-") && !isAnyName
+              ? Stream.empty()
+              : check(path + (isAnyName ? "*" : key), name + key, entry.getValue());
+        });
   }
 
   private boolean knows(String path) {
@@ -96,11 +95,8 @@ public final class SettingsCheck {
     }
     Optional<Rule> byValue =
         own.stream()
-            .filter(
-                rule ->
-                    rule.values
-                        .filter(values -> values.matcher(value.asText()).matches())
-                        .isPresent())
+            .filter(rule ->
+                rule.values.filter(values -> values.matcher(value.asText()).matches()).isPresent())
             .findFirst();
     if (byValue.isEmpty() && !isSet) {
       return Stream.empty();
@@ -134,11 +130,10 @@ public final class SettingsCheck {
   /** Returns a note for each kind of difference that was found. */
   public List<String> notes() {
     return noted.entrySet().stream()
-        .map(
-            each ->
-                "unlike on Docker (%s), %s"
-                    .formatted(
-                        String.join(", ", each.getValue()), each.getKey().effect.replace("`", "")))
+        .map(each ->
+            "unlike on Docker (%s), %s"
+                .formatted(
+                    String.join(", ", each.getValue()), each.getKey().effect.replace("`", "")))
         .toList();
   }
 }

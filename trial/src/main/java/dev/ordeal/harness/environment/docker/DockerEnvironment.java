@@ -214,18 +214,17 @@ public final class DockerEnvironment implements Environment {
       return new ClusterLauncher(machines, workers, target, plan, labels, able)
           .deploy(routes, events, progress);
     } catch (EnvironmentException | RuntimeException e) {
-      throw Uninterrupted.get(
-          () -> {
-            String why = reason(machines, plan, e);
-            try {
-              machines.clean(labels.ofTrial(), workers);
-            } catch (EnvironmentException cleanupFailure) {
-              why += "; " + cleanupFailure.getMessage() + "; '" + cleanCommand() + "' tries again";
-              e.addSuppressed(cleanupFailure);
-            }
-            workers.shutdown();
-            return new EnvironmentException(why, e);
-          });
+      throw Uninterrupted.get(() -> {
+        String why = reason(machines, plan, e);
+        try {
+          machines.clean(labels.ofTrial(), workers);
+        } catch (EnvironmentException cleanupFailure) {
+          why += "; " + cleanupFailure.getMessage() + "; '" + cleanCommand() + "' tries again";
+          e.addSuppressed(cleanupFailure);
+        }
+        workers.shutdown();
+        return new EnvironmentException(why, e);
+      });
     }
   }
 

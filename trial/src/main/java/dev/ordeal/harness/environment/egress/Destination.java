@@ -43,9 +43,8 @@ public record Destination(String service, List<String> hosts, int port, boolean 
   public static String shareOption(Collection<Destination> all) {
     return all.stream()
         .limit(MOST_NAMED)
-        .flatMap(
-            each ->
-                each.hosts.stream().map(host -> host.equals(MACHINE) ? each.withPort(host) : host))
+        .flatMap(each ->
+            each.hosts.stream().map(host -> host.equals(MACHINE) ? each.withPort(host) : host))
         .distinct()
         .collect(Collectors.joining(",", "--share ", ""));
   }

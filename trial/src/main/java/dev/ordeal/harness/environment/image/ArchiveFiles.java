@@ -101,12 +101,10 @@ sealed interface ArchiveFiles extends Closeable {
     /** Docker saves the second of two equal layers as a link to the first. */
     private Optional<TarArchiveEntry> file(String name) {
       return entry(name)
-          .flatMap(
-              found ->
-                  found.isSymbolicLink()
-                      ? entry(
-                          Path.of(name).resolveSibling(found.getLinkName()).normalize().toString())
-                      : Optional.of(found));
+          .flatMap(found ->
+              found.isSymbolicLink()
+                  ? entry(Path.of(name).resolveSibling(found.getLinkName()).normalize().toString())
+                  : Optional.of(found));
     }
 
     private Optional<TarArchiveEntry> entry(String name) {

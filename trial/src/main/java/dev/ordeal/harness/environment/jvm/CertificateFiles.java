@@ -59,10 +59,9 @@ final class CertificateFiles {
         Stream.concat(
                 Stream.of(source),
                 entries.stream().filter(file -> CertificateNames.fit(file.toString())))
-            .flatMap(
-                file ->
-                    read(file.toString(), file, Instant.ofEpochMilli(file.toFile().lastModified()))
-                        .stream()));
+            .flatMap(file ->
+                read(file.toString(), file, Instant.ofEpochMilli(file.toFile().lastModified()))
+                    .stream()));
   }
 
   private static List<Path> entries(Path folder) {

@@ -86,27 +86,26 @@ final class ClassCopies {
 
   private static Path copy(String kind, Collection<JavaFiles.Found> sources, Filler filler)
       throws IOException {
-    return Unsimulated.get(
-        () -> {
-          StringBuilder versions = new StringBuilder(kind);
-          for (JavaFiles.Found each : sources) {
-            versions.append(
-                each.isWritten()
-                    ? UUID.nameUUIDFromBytes(Files.readAllBytes(each.content()))
-                    : each.content() + "@" + Files.getLastModifiedTime(each.content()));
-          }
-          String key = versions.toString();
-          if (!KNOWN.containsKey(key)) {
-            Path folder =
-                Files.createDirectories(
-                    WorkDirectory.create("classes", HarnessId.own())
-                        .path()
-                        .toRealPath()
-                        .resolve("copy"));
-            filler.fill(folder);
-            KNOWN.put(key, folder);
-          }
-          return KNOWN.get(key);
-        });
+    return Unsimulated.get(() -> {
+      StringBuilder versions = new StringBuilder(kind);
+      for (JavaFiles.Found each : sources) {
+        versions.append(
+            each.isWritten()
+                ? UUID.nameUUIDFromBytes(Files.readAllBytes(each.content()))
+                : each.content() + "@" + Files.getLastModifiedTime(each.content()));
+      }
+      String key = versions.toString();
+      if (!KNOWN.containsKey(key)) {
+        Path folder =
+            Files.createDirectories(
+                WorkDirectory.create("classes", HarnessId.own())
+                    .path()
+                    .toRealPath()
+                    .resolve("copy"));
+        filler.fill(folder);
+        KNOWN.put(key, folder);
+      }
+      return KNOWN.get(key);
+    });
   }
 }

@@ -58,17 +58,15 @@ final class ClientHost {
   private ClientView view(String node) {
     Optional<ServicesTarget> services = TargetAbilities.of(target).find(ServicesTarget.class);
     Map<String, Map<String, HostPort>> addresses = new LinkedHashMap<>();
-    nodes.forEach(
-        (name, machine) -> {
-          Map<String, HostPort> ports = new LinkedHashMap<>();
-          for (Port port : services.map(own -> own.clientPorts(name)).orElseGet(target::ports)) {
-            if (port.role() == Port.Role.CLIENT) {
-              ports.put(
-                  port.name(), new HostPort(machine.address().getHostAddress(), port.number()));
-            }
-          }
-          addresses.put(name, ports);
-        });
+    nodes.forEach((name, machine) -> {
+      Map<String, HostPort> ports = new LinkedHashMap<>();
+      for (Port port : services.map(own -> own.clientPorts(name)).orElseGet(target::ports)) {
+        if (port.role() == Port.Role.CLIENT) {
+          ports.put(port.name(), new HostPort(machine.address().getHostAddress(), port.number()));
+        }
+      }
+      addresses.put(name, ports);
+    });
     return new ClientView(node, workload, addresses);
   }
 
@@ -167,14 +165,13 @@ final class ClientHost {
               }
               client
                   .invoke(operation)
-                  .whenComplete(
-                      (result, problem) -> {
-                        if (problem == null) {
-                          completion.complete(result);
-                        } else {
-                          completion.completeExceptionally(problem);
-                        }
-                      });
+                  .whenComplete((result, problem) -> {
+                    if (problem == null) {
+                      completion.complete(result);
+                    } else {
+                      completion.completeExceptionally(problem);
+                    }
+                  });
             } catch (RuntimeException | LinkageError e) {
               completion.completeExceptionally(e);
             }

@@ -92,12 +92,11 @@ final class ComposeUp {
 
   List<String> crashesSince(long nanos) {
     return target.stack().names().stream()
-        .flatMap(
-            service ->
-                containers(service).stream()
-                    .flatMap(each -> each.crashSince(nanos).stream())
-                    .limit(1)
-                    .map(how -> service + " crashed with " + how))
+        .flatMap(service ->
+            containers(service).stream()
+                .flatMap(each -> each.crashSince(nanos).stream())
+                .limit(1)
+                .map(how -> service + " crashed with " + how))
         .toList();
   }
 
@@ -116,18 +115,15 @@ final class ComposeUp {
         .map(machines)
         .filter(JvmMachine::runs)
         .map(each -> each.host().network())
-        .map(
-            network ->
-                new Containers.NetworkView(
-                    serviceOn(network.name()),
-                    List.of(network.address().getHostAddress()),
-                    network.openConnections().stream()
-                        .map(
-                            open ->
-                                new Containers.Socket(
-                                    hostPort(open.local()), hostPort(open.remote())))
-                        .toList(),
-                    network.attempts()))
+        .map(network ->
+            new Containers.NetworkView(
+                serviceOn(network.name()),
+                List.of(network.address().getHostAddress()),
+                network.openConnections().stream()
+                    .map(open ->
+                        new Containers.Socket(hostPort(open.local()), hostPort(open.remote())))
+                    .toList(),
+                network.attempts()))
         .toList();
   }
 
@@ -155,10 +151,8 @@ final class ComposeUp {
           .host()
           .network()
           .callers()
-          .forEach(
-              caller ->
-                  all.add(
-                      new Connection(serviceOn(caller.host()), serviceOn(host), caller.port())));
+          .forEach(caller ->
+              all.add(new Connection(serviceOn(caller.host()), serviceOn(host), caller.port())));
     }
     return all;
   }
@@ -174,10 +168,9 @@ final class ComposeUp {
         replicas.keySet().stream()
             .map(machines)
             .filter(container -> container.staysDown() && container.hasCrashed())
-            .map(
-                container ->
-                    "%s ended by itself with %s, and its restart policy leaves it down"
-                        .formatted(container.name(), container.lastWords()));
+            .map(container ->
+                "%s ended by itself with %s, and its restart policy leaves it down"
+                    .formatted(container.name(), container.lastWords()));
     return Stream.of(target.notes().stream(), restarted, down)
         .flatMap(Function.identity())
         .toList();
@@ -207,13 +200,12 @@ final class ComposeUp {
   /** Returns all containers, for test commands. */
   List<Containers.Container> containers(SdkLines sdk) {
     return replicas.keySet().stream()
-        .<Containers.Container>map(
-            name ->
-                new SimulatedContainer(
-                    machines.apply(name).host(),
-                    replicas.get(name).service().name(),
-                    Optional.of(name).filter(target.layout().nodes()::containsKey),
-                    sdk))
+        .<Containers.Container>map(name ->
+            new SimulatedContainer(
+                machines.apply(name).host(),
+                replicas.get(name).service().name(),
+                Optional.of(name).filter(target.layout().nodes()::containsKey),
+                sdk))
         .toList();
   }
 
@@ -286,12 +278,11 @@ final class ComposeUp {
         replicas.keySet().stream()
             .map(machines)
             .filter(container -> container.lives() && !container.hooks().areDone())
-            .map(
-                container ->
-                    container
-                        .hooks()
-                        .failure()
-                        .orElse("a post_start command of " + container.name() + " has not ended"));
+            .map(container ->
+                container
+                    .hooks()
+                    .failure()
+                    .orElse("a post_start command of " + container.name() + " has not ended"));
     return Stream.of(restarting, inHooks, waiting, working, failures().stream())
         .flatMap(Function.identity())
         .findFirst();

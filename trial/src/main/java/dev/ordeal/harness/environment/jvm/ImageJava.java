@@ -39,11 +39,9 @@ public enum ImageJava {
     return Stream.of(values())
         .filter(each -> each.toString().equals(word))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the setting '%s' must be own, tuned or hosted, not %s"
-                        .formatted(SETTING, word)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the setting '%s' must be own, tuned or hosted, not %s".formatted(SETTING, word)));
   }
 
   public static ImageJava of(Environment environment) {
@@ -67,14 +65,13 @@ public enum ImageJava {
   public static boolean needs(Target target, String service) {
     ComposeTarget compose = ComposeTarget.of(target).orElseThrow();
     return compose.stack().services().stream()
-        .filter(
-            each ->
-                !each.name().equals(service)
-                    && !compose.stack().tests().contains(each.name())
-                    && !compose.jobs().contains(each.name())
-                    && (each.dependsOn(service)
-                        || (each.dependencies().isEmpty()
-                            && !compose.stack().needing(each.name()).contains(service))))
+        .filter(each ->
+            !each.name().equals(service)
+                && !compose.stack().tests().contains(each.name())
+                && !compose.jobs().contains(each.name())
+                && (each.dependsOn(service)
+                    || (each.dependencies().isEmpty()
+                        && !compose.stack().needing(each.name()).contains(service))))
         .anyMatch(each -> hasJava(compose.simulation().image(each.name())));
   }
 

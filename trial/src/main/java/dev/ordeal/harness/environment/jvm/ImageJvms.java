@@ -72,10 +72,9 @@ final class ImageJvms {
         start
             .obstacle(command)
             .or(() -> JvmFallbacks.reason(name))
-            .or(
-                () ->
-                    Optional.of("its container runs another Java program")
-                        .filter(any -> container.hostsJava()));
+            .or(() ->
+                Optional.of("its container runs another Java program")
+                    .filter(any -> container.hostsJava()));
     if (obstacle.isPresent()) {
       refuse(start, name, obstacle.get());
       return;

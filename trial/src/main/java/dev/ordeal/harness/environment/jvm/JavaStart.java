@@ -110,10 +110,9 @@ record JavaStart(JavaProcess process, Path home, Path folder, Optional<String> v
   /** Start scripts leave empty entries, which mean the working folder, and name missing folders. */
   private List<Path> entries(String classPath) {
     return Stream.of(classPath.split(":", -1))
-        .filter(
-            entry ->
-                !entry.endsWith("*")
-                    || Files.isDirectory(folder.resolve(entry.substring(0, entry.length() - 1))))
+        .filter(entry ->
+            !entry.endsWith("*")
+                || Files.isDirectory(folder.resolve(entry.substring(0, entry.length() - 1))))
         .flatMap(entry -> JavaCommand.entries(entry.isEmpty() ? "." : entry, folder).stream())
         .toList();
   }
@@ -123,10 +122,9 @@ record JavaStart(JavaProcess process, Path home, Path folder, Optional<String> v
     return option(command, AGENT)
         .map("it has the agent "::concat)
         .or(() -> option(command, UNFIT).map("it has the option "::concat))
-        .or(
-            () ->
-                Optional.of("that is newer than JDK " + SIMULATED_JDK)
-                    .filter(any -> isAtLeast(SIMULATED_JDK + 1)));
+        .or(() ->
+            Optional.of("that is newer than JDK " + SIMULATED_JDK)
+                .filter(any -> isAtLeast(SIMULATED_JDK + 1)));
   }
 
   private static Optional<String> option(JavaCommand command, Pattern kind) {

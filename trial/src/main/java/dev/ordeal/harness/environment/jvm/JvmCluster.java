@@ -106,18 +106,17 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
   private CompletionStage<Evidence> restarting(
       Set<String> nodes, Function<JvmMachine, Evidence.Effect> action) {
     return atOnce(nodes, action)
-        .thenCompose(
-            evidence -> {
-              CompletableFuture<Evidence> seen = new CompletableFuture<>();
-              observer()
-                  .await(
-                      () ->
-                          observer().chosen(nodes).stream()
-                              .allMatch(each -> each.isListening() || !each.runs()),
-                      START_SECONDS * SECOND,
-                      () -> seen.complete(evidence));
-              return seen;
-            });
+        .thenCompose(evidence -> {
+          CompletableFuture<Evidence> seen = new CompletableFuture<>();
+          observer()
+              .await(
+                  () ->
+                      observer().chosen(nodes).stream()
+                          .allMatch(each -> each.isListening() || !each.runs()),
+                  START_SECONDS * SECOND,
+                  () -> seen.complete(evidence));
+          return seen;
+        });
   }
 
   private CompletionStage<Evidence> atOnce(
@@ -203,15 +202,11 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
   @Override
   public CompletionStage<Evidence> upgrade(Set<String> nodes) {
     return shutDown(nodes)
-        .thenApply(
-            ended -> {
-              nodes.forEach(
-                  node ->
-                      act(
-                          new OperatorAction(
-                              OperatorAction.Verb.UPGRADE, ActionFault.UPGRADE, node)));
-              return ended;
-            });
+        .thenApply(ended -> {
+          nodes.forEach(node ->
+              act(new OperatorAction(OperatorAction.Verb.UPGRADE, ActionFault.UPGRADE, node)));
+          return ended;
+        });
   }
 
   /** Only simulation tests and actions have this fault. */
@@ -263,20 +258,18 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
     askedAt = loop.now();
     Set<String> living = new TreeSet<>();
     Map<String, CompletableFuture<Map<String, String>>> answers = new LinkedHashMap<>();
-    machines.forEach(
-        (node, machine) -> {
-          if (machine.lives()) {
-            living.add(node);
-          }
-          if (machine.runs()) {
-            answers.put(node, clients.leaders(node));
-          }
-        });
+    machines.forEach((node, machine) -> {
+      if (machine.lives()) {
+        living.add(node);
+      }
+      if (machine.runs()) {
+        answers.put(node, clients.leaders(node));
+      }
+    });
     return Answers.all(answers)
-        .thenApply(
-            beliefs -> {
-              leaders = Leaders.combine(living, beliefs);
-              return leaders;
-            });
+        .thenApply(beliefs -> {
+          leaders = Leaders.combine(living, beliefs);
+          return leaders;
+        });
   }
 }

@@ -240,11 +240,10 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
         commands.of(target, new SimulatedView(name, addresses, target.ports(), home), host);
     command.container().ifPresent(containers::add);
     directory.makeNode(name, command.launch().files());
-    simulation.outside(
-        () -> {
-          command.prepareData(host);
-          return null;
-        });
+    simulation.outside(() -> {
+      command.prepareData(host);
+      return null;
+    });
     JvmMachine machine =
         new JvmMachine(loop, host, command, home, RoleTarget.clientPorts(target, name), clients);
     everyMachine.put(name, machine);
@@ -313,11 +312,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   public Optional<String> unreadAssertions() {
     return sdkOutput()
         .doubt()
-        .or(
-            () ->
-                containers().stream()
-                    .flatMap(each -> SdkParser.whyHidden(each).stream())
-                    .findFirst());
+        .or(() ->
+            containers().stream().flatMap(each -> SdkParser.whyHidden(each).stream()).findFirst());
   }
 
   /** Returns the test bed; only a target that {@link StartsItsNodes} has one. */
@@ -481,11 +477,10 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public void watch(Predicate<ProgramEvent> listener) {
-    simulation.watch(
-        event -> {
-          boolean isKilled = interruptedStart.isPresent() && interruptedStart.get().hear(event);
-          return listener.test(event) || isKilled;
-        });
+    simulation.watch(event -> {
+      boolean isKilled = interruptedStart.isPresent() && interruptedStart.get().hear(event);
+      return listener.test(event) || isKilled;
+    });
   }
 
   @Override
@@ -725,10 +720,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   public List<String> notes() {
     Stream<String> ofSuspects =
         suspects.stream()
-            .flatMap(
-                node ->
-                    machines.get(node).failedCalls().stream()
-                        .map(words -> "on " + node + ", " + words));
+            .flatMap(node ->
+                machines.get(node).failedCalls().stream()
+                    .map(words -> "on " + node + ", " + words));
     return Stream.of(
             compose.stream().flatMap(services -> services.notes().stream()),
             imageNote.stream(),
@@ -759,10 +753,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private Optional<String> noexecNote() {
     return simulation
         .outside(() -> MachineAdvice.noexecMount(directory.path()))
-        .map(
-            mount ->
-                "containers cannot load libraries that they have written, since %s is mounted with noexec: %s"
-                    .formatted(mount, MachineAdvice.OTHER_FOLDER));
+        .map(mount ->
+            "containers cannot load libraries that they have written, since %s is mounted with noexec: %s"
+                .formatted(mount, MachineAdvice.OTHER_FOLDER));
   }
 
   @Override

@@ -295,13 +295,11 @@ final class JvmMachine implements Machine {
       askAgain = loop.now() + ASK_NANOS;
       clients
           .unready(name())
-          .thenAccept(
-              reason ->
-                  loop.execute(
-                      () -> {
-                        ready = reason.isEmpty();
-                        asking = false;
-                      }));
+          .thenAccept(reason ->
+              loop.execute(() -> {
+                ready = reason.isEmpty();
+                asking = false;
+              }));
     }
     return runs() && ready;
   }

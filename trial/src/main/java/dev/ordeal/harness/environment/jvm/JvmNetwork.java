@@ -72,11 +72,10 @@ final class JvmNetwork extends FaultyNetwork {
 
   private void cutOthersLike(String beside) {
     for (Host other : others) {
-      hosts.forEach(
-          (node, host) -> {
-            setCut(other, host, !reaches(beside, node));
-            setCut(host, other, !reaches(node, beside));
-          });
+      hosts.forEach((node, host) -> {
+        setCut(other, host, !reaches(beside, node));
+        setCut(host, other, !reaches(node, beside));
+      });
     }
   }
 
@@ -115,24 +114,22 @@ final class JvmNetwork extends FaultyNetwork {
   }
 
   private void applyImpairments() {
-    forEachLink(
-        (from, to) -> {
-          Impairment delay = impairments().on(Impairment.Kind.DELAY, from.name(), to.name());
-          int lost = impairments().perMillion(Impairment.Kind.LOSS, from.name(), to.name());
-          from.network()
-              .impair(
-                  to.network(),
-                  delay == null ? 0 : delay.nanos(),
-                  delay == null ? 0 : delay.jitterNanos(),
-                  lost / MILLION);
-          Impairment reorder = impairments().on(Impairment.Kind.REORDER, from.name(), to.name());
-          from.network()
-              .disorder(
-                  to.network(),
-                  impairments().perMillion(Impairment.Kind.DUPLICATE, from.name(), to.name())
-                      / MILLION,
-                  reorder == null ? 0 : reorder.perMillion() / MILLION,
-                  reorder == null ? 0 : reorder.nanos());
-        });
+    forEachLink((from, to) -> {
+      Impairment delay = impairments().on(Impairment.Kind.DELAY, from.name(), to.name());
+      int lost = impairments().perMillion(Impairment.Kind.LOSS, from.name(), to.name());
+      from.network()
+          .impair(
+              to.network(),
+              delay == null ? 0 : delay.nanos(),
+              delay == null ? 0 : delay.jitterNanos(),
+              lost / MILLION);
+      Impairment reorder = impairments().on(Impairment.Kind.REORDER, from.name(), to.name());
+      from.network()
+          .disorder(
+              to.network(),
+              impairments().perMillion(Impairment.Kind.DUPLICATE, from.name(), to.name()) / MILLION,
+              reorder == null ? 0 : reorder.perMillion() / MILLION,
+              reorder == null ? 0 : reorder.nanos());
+    });
   }
 }

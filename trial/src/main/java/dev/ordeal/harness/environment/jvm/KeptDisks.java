@@ -41,10 +41,9 @@ final class KeptDisks {
     }
     FirstBoot boot = simulation.outside(() -> firstBoot(host, spec));
     boot.refusal()
-        .ifPresent(
-            why ->
-                refusals.add(
-                    "%s boots afresh each time, since its entry script %s".formatted(host, why)));
+        .ifPresent(why ->
+            refusals.add(
+                "%s boots afresh each time, since its entry script %s".formatted(host, why)));
     if (boot.isKept()) {
       isUsed = true;
       boot.restore(host);

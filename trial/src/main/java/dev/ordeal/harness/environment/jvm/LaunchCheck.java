@@ -57,10 +57,9 @@ public final class LaunchCheck {
     target.nodeNames(1).forEach(node -> address.put(node, "10.0.0.1"));
     try {
       return address.keySet().stream()
-          .noneMatch(
-              node ->
-                  JavaCommand.isJava(
-                      target.launch(new SimulatedView(node, address, target.ports(), NOWHERE))));
+          .noneMatch(node ->
+              JavaCommand.isJava(
+                  target.launch(new SimulatedView(node, address, target.ports(), NOWHERE))));
     } catch (RuntimeException refusedByRun) {
       return false;
     }

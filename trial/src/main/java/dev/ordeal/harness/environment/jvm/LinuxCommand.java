@@ -49,10 +49,8 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
                 view.node(), view.addresses(), view.ports(), LinuxProgram.HOME, view.joinsAt()));
     List<String> programs = new ArrayList<>(launch.command().subList(0, 1));
     // The node's own files are not written yet.
-    programs.removeIf(
-        program ->
-            program.contains("/")
-                && LinuxProgram.HOME.resolve(program).startsWith(LinuxProgram.HOME));
+    programs.removeIf(program ->
+        program.contains("/") && LinuxProgram.HOME.resolve(program).startsWith(LinuxProgram.HOME));
     List<Path> folders = new ArrayList<>();
     Optional<InstalledTarget> installed = TargetAbilities.of(target).find(InstalledTarget.class);
     installed.map(InstalledTarget::executables).ifPresent(programs::addAll);

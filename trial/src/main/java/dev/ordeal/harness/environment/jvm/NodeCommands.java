@@ -32,27 +32,26 @@ record NodeCommands(
             .findFirst()
             .orElse(target);
     Optional<ContainerTarget> images = TargetAbilities.of(own).find(ContainerTarget.class);
-    return simulation.outside(
-        () -> {
-          Optional<CachedImage> named = NodeImages.chosen(target);
-          if (named.isPresent()) {
-            return ImageCommand.of(target, view, named.get(), volumes, sdk.mountsOf(host.name()));
-          }
-          if (images.isEmpty()) {
-            return NodeCommand.of(target, view, NodeLaunch.of(target, view), world);
-          }
-          LinuxCommand.checkMachine(own);
-          ContainerSpec spec = images.get().container(view, volumes);
-          Secrets.learn(own.settings().toJson());
-          Secrets.learn(spec.contents());
-          for (Exec hook : spec.startHooks()) {
-            Secrets.learn(hook.command());
-            Secrets.learn(hook.environment());
-          }
-          spec.healthCheck().ifPresent(check -> Secrets.learn(check.command()));
-          Secrets.learn(spec.command());
-          Secrets.learn(spec.environment());
-          return new ContainerCommand(sdk.addTo(spec, host.name()), host, disks);
-        });
+    return simulation.outside(() -> {
+      Optional<CachedImage> named = NodeImages.chosen(target);
+      if (named.isPresent()) {
+        return ImageCommand.of(target, view, named.get(), volumes, sdk.mountsOf(host.name()));
+      }
+      if (images.isEmpty()) {
+        return NodeCommand.of(target, view, NodeLaunch.of(target, view), world);
+      }
+      LinuxCommand.checkMachine(own);
+      ContainerSpec spec = images.get().container(view, volumes);
+      Secrets.learn(own.settings().toJson());
+      Secrets.learn(spec.contents());
+      for (Exec hook : spec.startHooks()) {
+        Secrets.learn(hook.command());
+        Secrets.learn(hook.environment());
+      }
+      spec.healthCheck().ifPresent(check -> Secrets.learn(check.command()));
+      Secrets.learn(spec.command());
+      Secrets.learn(spec.environment());
+      return new ContainerCommand(sdk.addTo(spec, host.name()), host, disks);
+    });
   }
 }

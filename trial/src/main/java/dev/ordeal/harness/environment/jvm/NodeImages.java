@@ -88,9 +88,8 @@ final class NodeImages {
   static Optional<String> note(Target target) {
     return named(target)
         .filter(any -> chosen(target).isEmpty())
-        .map(
-            image ->
-                "the nodes ran the installed program, since this machine has no usable image "
-                    + image.name());
+        .map(image ->
+            "the nodes ran the installed program, since this machine has no usable image "
+                + image.name());
   }
 }

@@ -156,12 +156,11 @@ final class PreparedData {
               : codes.stream()
                   .filter(code -> code != 0)
                   .findAny()
-                  .map(
-                      code ->
-                          "ends with exit code "
-                              + code
-                              + ": "
-                              + host.lastException().orElse("(no output)"));
+                  .map(code ->
+                      "ends with exit code "
+                          + code
+                          + ": "
+                          + host.lastException().orElse("(no output)"));
       inputs = host.inputs();
     }
     if (problem.isPresent()) {

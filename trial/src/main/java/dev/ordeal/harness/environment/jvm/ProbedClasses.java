@@ -50,13 +50,12 @@ public record ProbedClasses(Path folder) {
   /** Puts the copies before their originals, if this JVM has that option. */
   static List<Path> addTo(List<Path> classPath) {
     return classPath.stream()
-        .flatMap(
-            entry ->
-                Stream.concat(
-                    Stream.ofNullable(System.getProperty(PROPERTY))
-                        .map(folder -> Path.of(folder, nameOf(entry)))
-                        .filter(Files::isDirectory),
-                    Stream.of(entry)))
+        .flatMap(entry ->
+            Stream.concat(
+                Stream.ofNullable(System.getProperty(PROPERTY))
+                    .map(folder -> Path.of(folder, nameOf(entry)))
+                    .filter(Files::isDirectory),
+                Stream.of(entry)))
         .toList();
   }
 }

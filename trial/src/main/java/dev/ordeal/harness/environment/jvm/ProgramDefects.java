@@ -17,15 +17,13 @@ final class ProgramDefects {
   static List<ObservedViolation> of(Simulation simulation, Predicate<ProgramDefect> isOfSystem) {
     Set<ProgramDefect.Kind> seen = EnumSet.noneOf(ProgramDefect.Kind.class);
     return simulation.defects().stream()
-        .filter(
-            defect ->
-                (isOfSystem.test(defect) || isDeadlockOfTest(defect)) && seen.add(defect.kind()))
-        .map(
-            defect ->
-                new ObservedViolation(
-                    violation(defect),
-                    defect.atNanos(),
-                    simulation.trace().stepsUntil(defect.atNanos())))
+        .filter(defect ->
+            (isOfSystem.test(defect) || isDeadlockOfTest(defect)) && seen.add(defect.kind()))
+        .map(defect ->
+            new ObservedViolation(
+                violation(defect),
+                defect.atNanos(),
+                simulation.trace().stepsUntil(defect.atNanos())))
         .toList();
   }
 

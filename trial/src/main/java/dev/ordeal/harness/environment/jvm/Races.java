@@ -73,10 +73,8 @@ public record Races(Looking looking, List<Switch> switches) {
         Stream.of(Looking.values())
             .filter(each -> each.toString().equals(word))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "the setting 'races' must be on or off, not " + word)),
+            .orElseThrow(() ->
+                new IllegalArgumentException("the setting 'races' must be on or off, not " + word)),
         (lines instanceof List<?> all ? all.stream() : Stream.of(lines))
             .map(line -> Switch.parse(String.valueOf(line)))
             .toList());

@@ -147,11 +147,10 @@ public final class SdkParser {
 
   /** Returns why an assertion may have been missed. */
   public Optional<String> doubt() {
-    return unreadable.or(
-        () ->
-            unfinished.entrySet().stream()
-                .findFirst()
-                .map(each -> doubt(each.getKey(), each.getValue())));
+    return unreadable.or(() ->
+        unfinished.entrySet().stream()
+            .findFirst()
+            .map(each -> doubt(each.getKey(), each.getValue())));
   }
 
   /** Returns whether a process has reported {@code setup_complete}. */

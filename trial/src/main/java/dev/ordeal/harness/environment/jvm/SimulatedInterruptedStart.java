@@ -40,12 +40,11 @@ final class SimulatedInterruptedStart implements InterruptedStart {
       return false;
     }
     disarm();
-    loop.execute(
-        () -> {
-          killedAtNanos = Optional.of(loop.now());
-          victims.forEach(each -> each.kill("killed"));
-          victims.forEach(JvmMachine::start);
-        });
+    loop.execute(() -> {
+      killedAtNanos = Optional.of(loop.now());
+      victims.forEach(each -> each.kill("killed"));
+      victims.forEach(JvmMachine::start);
+    });
     return true;
   }
 

@@ -61,11 +61,10 @@ public final class StartScript {
     lines.add("set -e");
     lines.add("mkdir -p " + Shell.quoted(home.resolve(WorkDirectory.DATA).toString()));
     lines.add("cd " + Shell.quoted(home.toString()));
-    files.forEach(
-        (file, text) -> {
-          lines.add("mkdir -p " + Shell.quoted(file.getParent().toString()));
-          lines.add("printf %s " + real.apply(text) + " >" + Shell.quoted(file.toString()));
-        });
+    files.forEach((file, text) -> {
+      lines.add("mkdir -p " + Shell.quoted(file.getParent().toString()));
+      lines.add("printf %s " + real.apply(text) + " >" + Shell.quoted(file.toString()));
+    });
     Stream<String> variables =
         launch.environment().entrySet().stream().map(each -> each.getKey() + "=" + each.getValue());
     lines.add(

@@ -24,19 +24,18 @@ final class TimedLog {
     try {
       new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
           .lines()
-          .forEach(
-              line -> {
-                Matcher time = TIME.matcher(line);
-                if (time.lookingAt()) {
-                  entries.add(
-                      new Containers.LogEntry(
-                          Long.parseLong(time.group(1) + time.group(2)) * 1_000,
-                          line.substring(time.end())));
-                }
-                if (entries.size() > Containers.LOG_LINES) {
-                  entries.remove();
-                }
-              });
+          .forEach(line -> {
+            Matcher time = TIME.matcher(line);
+            if (time.lookingAt()) {
+              entries.add(
+                  new Containers.LogEntry(
+                      Long.parseLong(time.group(1) + time.group(2)) * 1_000,
+                      line.substring(time.end())));
+            }
+            if (entries.size() > Containers.LOG_LINES) {
+              entries.remove();
+            }
+          });
       return List.copyOf(entries);
     } catch (NoSuchFileException neverStarted) {
       return List.of();

@@ -151,14 +151,13 @@ final class CutObserver {
   private void awaitBytes(
       List<Direction> open, Map<Direction, Traffic> before, Map<Direction, Observation> seen) {
     Map<Direction, Traffic> now = links.traffic();
-    open.removeIf(
-        direction -> {
-          long arrived = now.get(direction).delivered() - before.get(direction).delivered();
-          if (arrived > 0) {
-            seen.put(direction, new Observation(direction, Status.INSTALLED, arrived + " bytes"));
-          }
-          return arrived > 0;
-        });
+    open.removeIf(direction -> {
+      long arrived = now.get(direction).delivered() - before.get(direction).delivered();
+      if (arrived > 0) {
+        seen.put(direction, new Observation(direction, Status.INSTALLED, arrived + " bytes"));
+      }
+      return arrived > 0;
+    });
   }
 
   private Map<Direction, Outcome> tryConnections(Collection<Direction> directions, Duration time)

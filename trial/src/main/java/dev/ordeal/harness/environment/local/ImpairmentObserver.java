@@ -63,12 +63,11 @@ final class ImpairmentObserver {
     boolean isKnown;
     do {
       ConnectionProbe.along(links, all(byNode), patience)
-          .forEach(
-              (direction, result) -> {
-                if (result.outcome() == Outcome.ANSWERED) {
-                  fastest.merge(direction, result.nanos(), Math::min);
-                }
-              });
+          .forEach((direction, result) -> {
+            if (result.outcome() == Outcome.ANSWERED) {
+              fastest.merge(direction, result.nanos(), Math::min);
+            }
+          });
       rounds++;
       isKnown =
           begun
@@ -76,12 +75,10 @@ final class ImpairmentObserver {
               : fastest.values().stream().allMatch(nanos -> nanos < asked.nanos());
     } while (!isKnown && System.nanoTime() - until < 0);
     Map<String, Effect> effects = new LinkedHashMap<>();
-    byNode.forEach(
-        (node, directions) -> {
-          List<Long> own =
-              directions.stream().filter(fastest::containsKey).map(fastest::get).toList();
-          effects.put(node, delayed(node, asked, begun, own, directions.size()));
-        });
+    byNode.forEach((node, directions) -> {
+      List<Long> own = directions.stream().filter(fastest::containsKey).map(fastest::get).toList();
+      effects.put(node, delayed(node, asked, begun, own, directions.size()));
+    });
     return effects;
   }
 
@@ -126,9 +123,8 @@ final class ImpairmentObserver {
     }
     Map<Direction, Traffic> after = links.traffic();
     Map<String, Effect> effects = new LinkedHashMap<>();
-    byNode.forEach(
-        (node, directions) ->
-            effects.put(node, corruption(node, begun, directions, before, after)));
+    byNode.forEach((node, directions) ->
+        effects.put(node, corruption(node, begun, directions, before, after)));
     return effects;
   }
 

@@ -70,10 +70,9 @@ final class LinkImpairments implements RealLinks.Impairments {
     Map<String, Set<Direction>> byNode = new LinkedHashMap<>();
     for (String node : impairment.nodes()) {
       Set<Direction> own = Partition.between(nodes);
-      own.removeIf(
-          direction ->
-              !impairment.concerns(direction.from(), direction.to())
-                  || !(direction.from().equals(node) || direction.to().equals(node)));
+      own.removeIf(direction ->
+          !impairment.concerns(direction.from(), direction.to())
+              || !(direction.from().equals(node) || direction.to().equals(node)));
       byNode.put(node, own);
     }
     return impairment.kind() == Kind.DELAY

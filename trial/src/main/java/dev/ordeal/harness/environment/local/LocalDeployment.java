@@ -76,16 +76,15 @@ final class LocalDeployment implements Deployment, NodeFiles {
     List<NodeParts> nodes = new ArrayList<>();
     parts
         .processes()
-        .forEach(
-            (node, process) ->
-                nodes.add(
-                    new NodeParts(
-                        new LocalNode(process, starter, isUndisturbed),
-                        clients.view(node),
-                        parts.disks().map(disks -> disks.of(node)),
-                        Optional.ofNullable(parts.clocks().get(node)),
-                        process.nextVersion(),
-                        Optional.of(process::eraseData))));
+        .forEach((node, process) ->
+            nodes.add(
+                new NodeParts(
+                    new LocalNode(process, starter, isUndisturbed),
+                    clients.view(node),
+                    parts.disks().map(disks -> disks.of(node)),
+                    Optional.ofNullable(parts.clocks().get(node)),
+                    process.nextVersion(),
+                    Optional.of(process::eraseData))));
     this.cluster =
         new RealCluster(
             target,
@@ -149,15 +148,14 @@ final class LocalDeployment implements Deployment, NodeFiles {
   @Override
   public List<String> access() {
     return parts.processes().values().stream()
-        .map(
-            process ->
-                "%s: process %d %s; files in %s; %s"
-                    .formatted(
-                        process.node(),
-                        process.pid(),
-                        process.situation(),
-                        process.file(""),
-                        clients.view(process.node()).ports()))
+        .map(process ->
+            "%s: process %d %s; files in %s; %s"
+                .formatted(
+                    process.node(),
+                    process.pid(),
+                    process.situation(),
+                    process.file(""),
+                    clients.view(process.node()).ports()))
         .toList();
   }
 

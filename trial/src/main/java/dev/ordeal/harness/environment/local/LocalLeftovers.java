@@ -28,14 +28,11 @@ final class LocalLeftovers {
         String trial = environment.getOrDefault(ProcessTags.TRIAL, "some trial");
         // Redis and others overwrite their environment variables.
         Stream.concat(Stream.of(pid), descendants(pid))
-            .forEach(
-                each ->
-                    Proc.startTicks(each)
-                        .ifPresent(
-                            start ->
-                                processes.put(
-                                    each,
-                                    new OrphanProcess(each, start, node, trial, harness.get()))));
+            .forEach(each ->
+                Proc.startTicks(each)
+                    .ifPresent(start ->
+                        processes.put(
+                            each, new OrphanProcess(each, start, node, trial, harness.get()))));
       }
     }
     List<Leftover> leftovers = new ArrayList<>(processes.values());

@@ -44,11 +44,10 @@ final class PauseObserver {
   }
 
   private static Effect observe(List<Long> pids, boolean stopped) {
-    await(
-        () -> {
-          List<String> states = states(pids);
-          return !states.isEmpty() && count(states, stopped) == states.size();
-        });
+    await(() -> {
+      List<String> states = states(pids);
+      return !states.isEmpty() && count(states, stopped) == states.size();
+    });
     List<String> states = states(pids);
     long right = count(states, stopped);
     Status status = Status.PARTLY;

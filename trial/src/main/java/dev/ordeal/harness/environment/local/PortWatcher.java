@@ -117,10 +117,8 @@ final class PortWatcher implements AutoCloseable {
     }
     for (NodeProcess process : watched.values()) {
       if (process.lives()) {
-        ports.forEach(
-            port ->
-                compare(
-                    process.node(), port, listening.contains(block.bind(process.node(), port))));
+        ports.forEach(port ->
+            compare(process.node(), port, listening.contains(block.bind(process.node(), port))));
       }
     }
   }

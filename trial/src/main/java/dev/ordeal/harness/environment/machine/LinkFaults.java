@@ -93,12 +93,11 @@ public final class LinkFaults {
   private static List<ImpairmentEvidence.Probes> ofNode(
       String node, Map<LinkProbe.Link, LinkProbe.Arrivals> links) {
     List<ImpairmentEvidence.Probes> own = new ArrayList<>();
-    links.forEach(
-        (link, arrivals) -> {
-          if (link.touches(node)) {
-            own.add(arrivals.counts());
-          }
-        });
+    links.forEach((link, arrivals) -> {
+      if (link.touches(node)) {
+        own.add(arrivals.counts());
+      }
+    });
     return own;
   }
 
@@ -107,16 +106,15 @@ public final class LinkFaults {
     List<String> cut = new ArrayList<>();
     List<String> working = new ArrayList<>();
     List<String> unexpected = new ArrayList<>();
-    links.forEach(
-        (link, arrivals) -> {
-          if (link.touches(node)) {
-            boolean carries = arrivals.counts().arrived() > 0;
-            (carries ? working : cut).add(link.toString());
-            if (carries != intended.reaches(link.from(), link.to())) {
-              unexpected.add(link.toString());
-            }
-          }
-        });
+    links.forEach((link, arrivals) -> {
+      if (link.touches(node)) {
+        boolean carries = arrivals.counts().arrived() > 0;
+        (carries ? working : cut).add(link.toString());
+        if (carries != intended.reaches(link.from(), link.to())) {
+          unexpected.add(link.toString());
+        }
+      }
+    });
     String seen =
         (cut.isEmpty() ? "" : "no probe arrived on " + String.join(", ", cut))
             + (cut.isEmpty() || working.isEmpty() ? "" : "; ")

@@ -101,14 +101,13 @@ public final class LinkProbe {
   private void send(int number, Map<Link, Arrivals> links) {
     byte[] probe = ByteBuffer.allocate(PROBE_BYTES).putInt(number).array();
     long sentAt = world.now();
-    links.forEach(
-        (link, arrivals) -> {
-          arrivals.sent++;
-          network.send(
-              link.from(),
-              link.to(),
-              probe,
-              bytes -> arrivals.arrive(number, world.now() - sentAt, !Arrays.equals(bytes, probe)));
-        });
+    links.forEach((link, arrivals) -> {
+      arrivals.sent++;
+      network.send(
+          link.from(),
+          link.to(),
+          probe,
+          bytes -> arrivals.arrive(number, world.now() - sentAt, !Arrays.equals(bytes, probe)));
+    });
   }
 }

@@ -53,10 +53,9 @@ public abstract class MachineCluster<M extends Machine> implements Cluster {
    */
   public Optional<Evidence> effectSoFar(FaultInjection fault, List<String> nodes) {
     return Stream.of(DiskFault.Kind.values())
-        .filter(
-            kind ->
-                fault.family().equals(DiskFault.FAMILY)
-                    && kind.word().equals(fault.details().get("kind")))
+        .filter(kind ->
+            fault.family().equals(DiskFault.FAMILY)
+                && kind.word().equals(fault.details().get("kind")))
         .findFirst()
         .flatMap(kind -> disks.effectSoFar(kind, nodes));
   }
@@ -81,11 +80,10 @@ public abstract class MachineCluster<M extends Machine> implements Cluster {
     Set<String> named = new TreeSet<>();
     grudge
         .deaf()
-        .forEach(
-            (node, senders) -> {
-              named.add(node);
-              named.addAll(senders);
-            });
+        .forEach((node, senders) -> {
+          named.add(node);
+          named.addAll(senders);
+        });
     return observer.to(named, () -> links.cut(grudge, named));
   }
 

@@ -113,17 +113,16 @@ public final class NodeEvents implements AutoCloseable {
     sockets.add(server);
     server.bind(UnixDomainSocketAddress.of(socket(node)));
     share(socket(node), "rw--w--w-");
-    threads.execute(
-        () -> {
-          try {
-            while (true) {
-              SocketChannel call = server.accept();
-              threads.execute(() -> answer(node, call));
-            }
-          } catch (IOException | RejectedExecutionException closed) {
-            LOG.debug("no more events of {}", node);
-          }
-        });
+    threads.execute(() -> {
+      try {
+        while (true) {
+          SocketChannel call = server.accept();
+          threads.execute(() -> answer(node, call));
+        }
+      } catch (IOException | RejectedExecutionException closed) {
+        LOG.debug("no more events of {}", node);
+      }
+    });
   }
 
   private void answer(String node, SocketChannel call) {

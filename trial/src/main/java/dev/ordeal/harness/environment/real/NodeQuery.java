@@ -28,9 +28,8 @@ public final class NodeQuery {
     try {
       question
           .get()
-          .whenComplete(
-              (value, failure) ->
-                  answer.complete(failure != null || value == null ? otherwise : value));
+          .whenComplete((value, failure) ->
+              answer.complete(failure != null || value == null ? otherwise : value));
     } catch (RuntimeException thrownByTarget) {
       answer.complete(otherwise);
     }

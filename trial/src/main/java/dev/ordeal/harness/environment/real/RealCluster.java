@@ -145,14 +145,13 @@ public final class RealCluster implements Cluster, AutoCloseable {
   @Override
   public CompletionStage<Map<String, String>> leaders() {
     Map<String, CompletableFuture<State>> states = new LinkedHashMap<>();
-    byName.forEach(
-        (name, node) ->
-            states.put(
-                name,
-                // Not in the node's queue, where it would wait for a slow start.
-                new SerialExecutor(workers)
-                    .submit(node.parts().process()::state)
-                    .exceptionally(failure -> State.ENDED)));
+    byName.forEach((name, node) ->
+        states.put(
+            name,
+            // Not in the node's queue, where it would wait for a slow start.
+            new SerialExecutor(workers)
+                .submit(node.parts().process()::state)
+                .exceptionally(failure -> State.ENDED)));
     return Answers.all(states).thenCompose(this::askForLeaders);
   }
 
@@ -160,14 +159,12 @@ public final class RealCluster implements Cluster, AutoCloseable {
     Set<String> living = new LinkedHashSet<>(nodes());
     living.removeIf(node -> states.get(node) == State.ENDED);
     Map<String, CompletableFuture<Map<String, String>>> answers = new LinkedHashMap<>();
-    byName.forEach(
-        (name, node) -> {
-          if (states.get(name) == State.RUNNING) {
-            answers.put(
-                name,
-                NodeQuery.within(ANSWER, Map.of(), () -> target.leaders(node.parts().view())));
-          }
-        });
+    byName.forEach((name, node) -> {
+      if (states.get(name) == State.RUNNING) {
+        answers.put(
+            name, NodeQuery.within(ANSWER, Map.of(), () -> target.leaders(node.parts().view())));
+      }
+    });
     return Answers.all(answers).thenApply(beliefs -> Leaders.combine(living, beliefs));
   }
 
@@ -282,11 +279,10 @@ public final class RealCluster implements Cluster, AutoCloseable {
   public CompletionStage<Evidence> join(Set<String> nodes) {
     // A program that learns late that its node was removed may end while it joins.
     return joinOnce(nodes)
-        .thenCompose(
-            joined ->
-                joined.status() == Status.INSTALLED
-                    ? CompletableFuture.completedFuture(joined)
-                    : joinOnce(nodes));
+        .thenCompose(joined ->
+            joined.status() == Status.INSTALLED
+                ? CompletableFuture.completedFuture(joined)
+                : joinOnce(nodes));
   }
 
   private CompletionStage<Evidence> joinOnce(Set<String> nodes) {
@@ -307,11 +303,10 @@ public final class RealCluster implements Cluster, AutoCloseable {
             memberQueue
                 .submit(() -> members.wipe(nodes))
                 .exceptionally(failure -> Optional.of(reason(failure)))
-                .thenCompose(
-                    refusal ->
-                        refusal.isEmpty()
-                            ? each(nodes, NodeFaults::wipe)
-                            : refused(nodes, refusal.get())));
+                .thenCompose(refusal ->
+                    refusal.isEmpty()
+                        ? each(nodes, NodeFaults::wipe)
+                        : refused(nodes, refusal.get())));
   }
 
   @Override

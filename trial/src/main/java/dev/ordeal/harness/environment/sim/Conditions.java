@@ -208,12 +208,11 @@ public record Conditions(
       return this;
     }
     Map<String, Object> fields = base(settings).fields();
-    settings.forEach(
-        (name, value) -> {
-          if (!name.equals(BASE)) {
-            set(fields, name, value);
-          }
-        });
+    settings.forEach((name, value) -> {
+      if (!name.equals(BASE)) {
+        set(fields, name, value);
+      }
+    });
     return made(fields);
   }
 

@@ -63,14 +63,9 @@ final class MessageLog {
     for (Recorded each : all) {
       describe
           .apply(each.transit.message())
-          .map(
-              text ->
-                  new SentMessage(
-                      each.transit.from(),
-                      each.transit.to(),
-                      each.sentNanos,
-                      each.receivedNanos,
-                      text))
+          .map(text ->
+              new SentMessage(
+                  each.transit.from(), each.transit.to(), each.sentNanos, each.receivedNanos, text))
           .ifPresent(messages::add);
     }
     return messages;

@@ -214,12 +214,11 @@ final class PowerLossDisk implements SimulatedDisk {
   @Override
   public void rename(String source, String target) throws IOException {
     visible.existing(source);
-    change(
-        on -> {
-          DiskFile file = on.existing(source);
-          on.names.remove(source);
-          on.names.put(target, file);
-        });
+    change(on -> {
+      DiskFile file = on.existing(source);
+      on.names.remove(source);
+      on.names.put(target, file);
+    });
   }
 
   @Override

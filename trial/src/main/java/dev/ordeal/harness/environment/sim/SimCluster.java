@@ -60,15 +60,14 @@ final class SimCluster extends MachineCluster<SimMachine> {
         () -> {
           Set<String> living = new TreeSet<>();
           Map<String, Map<String, String>> beliefs = new TreeMap<>();
-          machines.forEach(
-              (node, machine) -> {
-                if (machine.lives()) {
-                  living.add(node);
-                }
-                if (machine.runs()) {
-                  beliefs.put(node, machine.process().leaders());
-                }
-              });
+          machines.forEach((node, machine) -> {
+            if (machine.lives()) {
+              living.add(node);
+            }
+            if (machine.runs()) {
+              beliefs.put(node, machine.process().leaders());
+            }
+          });
           answer.complete(Leaders.combine(living, beliefs));
         });
     return answer;

@@ -97,10 +97,9 @@ final class SimMembers {
     }
     observer.all().stream()
         .filter(SimMachine::runs)
-        .forEach(
-            each ->
-                each.process()
-                    .changeMembers(number, members, done -> agreed.set(agreed.get() || done)));
+        .forEach(each ->
+            each.process()
+                .changeMembers(number, members, done -> agreed.set(agreed.get() || done)));
     observer.await(
         agreed::get, ASK_AGAIN_NANOS, () -> ask(number, members, agreed, questions - 1, then));
   }

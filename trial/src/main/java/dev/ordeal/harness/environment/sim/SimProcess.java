@@ -137,18 +137,17 @@ final class SimProcess implements SimulatedHost {
   void call(int client, long number, Operation operation, Consumer<Completion> answer) {
     long call = ++calls;
     open.put(call, answer);
-    deliver(
-        () ->
-            node.called(
-                client,
-                number,
-                operation,
-                completion -> {
-                  Consumer<Completion> caller = open.remove(call);
-                  if (caller != null) {
-                    caller.accept(completion);
-                  }
-                }));
+    deliver(() ->
+        node.called(
+            client,
+            number,
+            operation,
+            completion -> {
+              Consumer<Completion> caller = open.remove(call);
+              if (caller != null) {
+                caller.accept(completion);
+              }
+            }));
   }
 
   /** Handles an input: now, after a pause, or never if the process has ended. */
@@ -281,14 +280,13 @@ final class SimProcess implements SimulatedHost {
 
   private void timerFired() {
     timer = null;
-    deliver(
-        () -> {
-          if (nanoTime() < wakeAt) {
-            setTimer();
-          } else {
-            node.woken();
-          }
-        });
+    deliver(() -> {
+      if (nanoTime() < wakeAt) {
+        setTimer();
+      } else {
+        node.woken();
+      }
+    });
   }
 
   @Override

@@ -71,40 +71,37 @@ final class Conversation {
       }
     }
     List<SentMessage> messages = new ArrayList<>();
-    sent.forEach(
-        (id, each) -> {
-          if (relevant.contains(Exchange.of(each.message))) {
-            messages.add(
-                new SentMessage(
-                    each.message.src(),
-                    each.message.dest(),
-                    each.nanos,
-                    receivedNanos.getOrDefault(id, SentMessage.NEVER),
-                    text(each.message.body())));
-          }
-        });
+    sent.forEach((id, each) -> {
+      if (relevant.contains(Exchange.of(each.message))) {
+        messages.add(
+            new SentMessage(
+                each.message.src(),
+                each.message.dest(),
+                each.nanos,
+                receivedNanos.getOrDefault(id, SentMessage.NEVER),
+                text(each.message.body())));
+      }
+    });
     return messages;
   }
 
   /** Returns all keys and values as texts, since the keys of JSON objects are always texts. */
   private static Set<String> content(Map<String, Object> body) {
     Set<String> content = new HashSet<>();
-    body.forEach(
-        (name, value) -> {
-          if (!ENVELOPE.contains(name)) {
-            addContent(value, content);
-          }
-        });
+    body.forEach((name, value) -> {
+      if (!ENVELOPE.contains(name)) {
+        addContent(value, content);
+      }
+    });
     return content;
   }
 
   private static void addContent(Object json, Set<String> content) {
     if (json instanceof Map<?, ?> fields) {
-      fields.forEach(
-          (name, value) -> {
-            content.add((String) name);
-            addContent(value, content);
-          });
+      fields.forEach((name, value) -> {
+        content.add((String) name);
+        addContent(value, content);
+      });
     } else if (json instanceof List<?> values) {
       values.forEach(value -> addContent(value, content));
     } else if (json != null) {
@@ -114,12 +111,11 @@ final class Conversation {
 
   private static MessageText text(Map<String, Object> body) {
     StringBuilder label = new StringBuilder(String.valueOf(body.getOrDefault("type", "")));
-    body.forEach(
-        (name, value) -> {
-          if (!ENVELOPE.contains(name)) {
-            label.append(' ').append(Message.json(value));
-          }
-        });
+    body.forEach((name, value) -> {
+      if (!ENVELOPE.contains(name)) {
+        label.append(' ').append(Message.json(value));
+      }
+    });
     String words = label.toString().replace("\"", "").strip();
     return new MessageText(
         words.length() > LABEL_MAX ? words.substring(0, LABEL_MAX - 1) + "…" : words,

@@ -147,12 +147,11 @@ final class Services {
     private void merge(int from, int to) {
       replicas
           .get(from)
-          .forEach(
-              (key, written) -> {
-                if (written.isAfter(replicas.get(to).get(key))) {
-                  replicas.get(to).put(key, written);
-                }
-              });
+          .forEach((key, written) -> {
+            if (written.isAfter(replicas.get(to).get(key))) {
+              replicas.get(to).put(key, written);
+            }
+          });
       clocks[to] = Math.max(clocks[to], clocks[from]);
     }
   }

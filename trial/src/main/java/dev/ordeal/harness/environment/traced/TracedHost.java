@@ -82,10 +82,9 @@ public final class TracedHost implements ProgramHost {
   @Override
   public List<String> warnings() {
     return firstSocket
-        .map(
-            what ->
-                what
-                    + ": the sockets of a node on standard input are not simulated, so every trial uses them for real, and faults do not reach them")
+        .map(what ->
+            what
+                + ": the sockets of a node on standard input are not simulated, so every trial uses them for real, and faults do not reach them")
         .stream()
         .toList();
   }

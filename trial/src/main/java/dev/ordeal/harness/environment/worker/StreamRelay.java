@@ -18,29 +18,27 @@ final class StreamRelay {
   private StreamRelay() {}
 
   static void start(SocketChannel socket, Process process) {
-    inThread(
-        () -> {
-          try (OutputStream out = process.getOutputStream()) {
-            ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-            while (socket.read(buffer.clear()) >= 0) {
-              out.write(buffer.array(), 0, buffer.position());
-              out.flush();
-            }
-          }
-        });
-    inThread(
-        () -> {
-          InputStream in = process.getInputStream();
-          try (socket) {
-            byte[] bytes = new byte[BUFFER_BYTES];
-            for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
-              socket.write(ByteBuffer.wrap(bytes, 0, count));
-            }
-          } finally {
-            in.transferTo(
-                OutputStream.nullOutputStream()); // A full pipe would keep the process from ending.
-          }
-        });
+    inThread(() -> {
+      try (OutputStream out = process.getOutputStream()) {
+        ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+        while (socket.read(buffer.clear()) >= 0) {
+          out.write(buffer.array(), 0, buffer.position());
+          out.flush();
+        }
+      }
+    });
+    inThread(() -> {
+      InputStream in = process.getInputStream();
+      try (socket) {
+        byte[] bytes = new byte[BUFFER_BYTES];
+        for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+          socket.write(ByteBuffer.wrap(bytes, 0, count));
+        }
+      } finally {
+        in.transferTo(
+            OutputStream.nullOutputStream()); // A full pipe would keep the process from ending.
+      }
+    });
   }
 
   static void inThread(Work work) {

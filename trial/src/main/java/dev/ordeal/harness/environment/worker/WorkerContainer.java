@@ -99,14 +99,13 @@ public final class WorkerContainer {
             "socat",
             "STDIO",
             "TCP:127.0.0.1:" + server.socket().getLocalPort() + ",nodelay,retry=30");
-    StreamRelay.inThread(
-        () -> {
-          while (server.isOpen()) {
-            StreamRelay.start(
-                server.accept().setOption(StandardSocketOptions.TCP_NODELAY, true),
-                DockerCommand.of(relay).redirectError(ProcessBuilder.Redirect.DISCARD).start());
-          }
-        });
+    StreamRelay.inThread(() -> {
+      while (server.isOpen()) {
+        StreamRelay.start(
+            server.accept().setOption(StandardSocketOptions.TCP_NODELAY, true),
+            DockerCommand.of(relay).redirectError(ProcessBuilder.Redirect.DISCARD).start());
+      }
+    });
   }
 
   /** Ends the worker with SIGTERM, and waits for that. */

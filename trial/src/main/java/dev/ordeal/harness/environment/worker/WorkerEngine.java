@@ -55,9 +55,8 @@ public final class WorkerEngine {
     this.socket = socket;
     this.architecture =
         Architecture.named(processor)
-            .orElseThrow(
-                () ->
-                    new IOException("its processor " + processor + " is neither x86-64 nor arm64"));
+            .orElseThrow(() ->
+                new IOException("its processor " + processor + " is neither x86-64 nor arm64"));
     this.cores = Integer.parseInt(info[1]);
     this.memory = Long.parseLong(info[2]);
     this.isRootless = info[3].contains("name=rootless");

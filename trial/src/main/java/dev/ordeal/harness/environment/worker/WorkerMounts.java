@@ -55,13 +55,10 @@ record WorkerMounts(List<Path> readOnly, List<Path> writable) {
   static Stream<Path> apartFrom(List<Path> project, List<Path> stores) {
     List<Path> own = withTargets(project).toList();
     return stores.stream()
-        .filter(
-            store ->
-                withTargets(List.of(store))
-                    .noneMatch(
-                        folder ->
-                            isGeneral(folder)
-                                || own.stream().anyMatch(file -> file.startsWith(folder))));
+        .filter(store ->
+            withTargets(List.of(store))
+                .noneMatch(folder ->
+                    isGeneral(folder) || own.stream().anyMatch(file -> file.startsWith(folder))));
   }
 
   static WorkerMounts of(List<Path> read, List<Path> written) {

@@ -146,9 +146,8 @@ public record CallMap(
     return call.when() == Call.When.AFTER_REQUEST
         && entries.stream()
             .map(Entry::call)
-            .filter(
-                each ->
-                    each.caller().equals(call.caller()) && each.request().equals(call.request()))
+            .filter(each ->
+                each.caller().equals(call.caller()) && each.request().equals(call.request()))
             .limit(1)
             .anyMatch(first -> first.kind().equals(call.kind()));
   }
@@ -173,11 +172,10 @@ public record CallMap(
   /** Returns such as {@code call 14 of 14}, if a call is known and belongs to a request. */
   public Optional<String> positionOf(Call call) {
     return entries.stream()
-        .filter(
-            each ->
-                each.call().equals(call)
-                    && call.request().isPresent()
-                    && call.when() == Call.When.IN_RUN)
+        .filter(each ->
+            each.call().equals(call)
+                && call.request().isPresent()
+                && call.when() == Call.When.IN_RUN)
         .findFirst()
         .map(each -> "call %s of %s".formatted(each.position(), each.calls()));
   }

@@ -97,10 +97,8 @@ public final class CallOrder {
         entries.stream()
             .filter(each -> CallNames.isOfHttp(each.call().name()))
             .limit(MOST_HTTP_CALLS_OF_START)
-            .flatMap(
-                each ->
-                    Stream.of(
-                        step(CallFault.ANSWER_503, each, 0), step(CallFault.DROP_CALL, each, 0)));
+            .flatMap(each ->
+                Stream.of(step(CallFault.ANSWER_503, each, 0), step(CallFault.DROP_CALL, each, 0)));
     Stream<BreakCall> others =
         entries.stream()
             .filter(each -> CallNames.mayFetch(each.call().name()))
@@ -132,14 +130,13 @@ public final class CallOrder {
       }
     }
     Set<Call> seen = new HashSet<>();
-    writes.forEach(
-        (work, all) -> {
-          for (CallMap.Entry each :
-              work.when() == Call.When.AFTER_REQUEST ? all : all.subList(0, all.size() - 1)) {
-            boolean isNew = seen.add(each.call().kind()) || each.call().name().isEmpty();
-            add(step(CallFault.KILL_CALLER, each, 0), isNew ? Rank.NEW_WRITE : Rank.FURTHER_WRITE);
-          }
-        });
+    writes.forEach((work, all) -> {
+      for (CallMap.Entry each :
+          work.when() == Call.When.AFTER_REQUEST ? all : all.subList(0, all.size() - 1)) {
+        boolean isNew = seen.add(each.call().kind()) || each.call().name().isEmpty();
+        add(step(CallFault.KILL_CALLER, each, 0), isNew ? Rank.NEW_WRITE : Rank.FURTHER_WRITE);
+      }
+    });
     Map<String, Integer> counts = new HashMap<>();
     return sorted().toList().stream()
         .filter(step -> counts.merge(step.call().caller(), 1, Integer::sum) <= MOST_KILLS);

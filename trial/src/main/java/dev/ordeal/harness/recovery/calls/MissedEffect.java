@@ -42,11 +42,10 @@ public final class MissedEffect {
         .flatMap(hit -> writeOf(hit, all))
         .filter(write -> !write.isRead() && write.isRepeatable() && usual.isUsual(write))
         .filter(write -> write.answer().filter(Answer::isRead).isPresent())
-        .flatMap(
-            write ->
-                readAmong(all.subList(all.indexOf(write) + 1, all.size()), usual)
-                    .filter(read -> read.isRepeatable() && read.answer().isPresent())
-                    .map(read -> new MissedEffect(write, read, usual)))
+        .flatMap(write ->
+            readAmong(all.subList(all.indexOf(write) + 1, all.size()), usual)
+                .filter(read -> read.isRepeatable() && read.answer().isPresent())
+                .map(read -> new MissedEffect(write, read, usual)))
         .filter(effect -> !effect.lookedUsual || !effect.showsWrite(effect.missed));
   }
 

@@ -142,12 +142,9 @@ public final class RecordedRun implements CallTaps.Listener {
    */
   private Optional<Exchange> jobOf(String worker, String dependency) {
     latestWriteTo(dependency)
-        .ifPresent(
-            write ->
-                jobs.merge(
-                    worker,
-                    write,
-                    BinaryOperator.maxBy(Comparator.comparingInt(requests::indexOf))));
+        .ifPresent(write ->
+            jobs.merge(
+                worker, write, BinaryOperator.maxBy(Comparator.comparingInt(requests::indexOf))));
     return Optional.ofNullable(jobs.get(worker));
   }
 
@@ -206,13 +203,9 @@ public final class RecordedRun implements CallTaps.Listener {
     Optional<Call> inRequest =
         exchange
             .map(each -> next(kind.at(Optional.of(each.request()), 1)))
-            .or(
-                () ->
-                    job.map(
-                        each ->
-                            next(
-                                kind.at(Optional.of(each.request()), 1)
-                                    .with(Call.When.AFTER_REQUEST))));
+            .or(() ->
+                job.map(each ->
+                    next(kind.at(Optional.of(each.request()), 1).with(Call.When.AFTER_REQUEST))));
     SeenCall call =
         new SeenCall(
             isAtReply ? inRequest.orElseThrow() : next(kind),
@@ -272,11 +265,10 @@ public final class RecordedRun implements CallTaps.Listener {
     call.exchange()
         .filter(each -> !each.hasEnded())
         .map(handles::get)
-        .ifPresent(
-            request -> {
-              request.detachClient();
-              open.add(request::end);
-            });
+        .ifPresent(request -> {
+          request.detachClient();
+          open.add(request::end);
+        });
   }
 
   /** Returns the latest request that a service works on, or else the one that it has done last. */

@@ -67,9 +67,8 @@ public final class UsualAnswers {
     for (Exchange each : run.requests()) {
       each.answer()
           .filter(any -> samples.size() < RecordedRun.MOST || knows(each.request()))
-          .ifPresent(
-              answer ->
-                  samples.computeIfAbsent(each.request(), any -> new Samples(answer)).add(answer));
+          .ifPresent(answer ->
+              samples.computeIfAbsent(each.request(), any -> new Samples(answer)).add(answer));
     }
   }
 

@@ -25,14 +25,11 @@ final class CallRole {
   static List<Call> writes(List<Call> calls) {
     return calls.stream()
         .filter(call -> Kind.of(call.name()) == Kind.WRITE)
-        .filter(
-            call ->
-                !call.name().equals("SET")
-                    || calls.stream()
-                        .noneMatch(
-                            other ->
-                                other.pair().equals(call.pair())
-                                    && other.name().startsWith("SELECT ")))
+        .filter(call ->
+            !call.name().equals("SET")
+                || calls.stream()
+                    .noneMatch(other ->
+                        other.pair().equals(call.pair()) && other.name().startsWith("SELECT ")))
         .toList();
   }
 

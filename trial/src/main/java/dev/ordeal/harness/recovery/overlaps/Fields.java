@@ -47,12 +47,8 @@ final class Fields {
   private static void add(Map<String, List<String>> all, String path, JsonNode node) {
     if (node.isObject()) {
       node.properties()
-          .forEach(
-              each ->
-                  add(
-                      all,
-                      (path.isEmpty() ? "" : path + ".") + key(each.getKey()),
-                      each.getValue()));
+          .forEach(each ->
+              add(all, (path.isEmpty() ? "" : path + ".") + key(each.getKey()), each.getValue()));
     } else if (node.isArray()) {
       put(all, path + "[].length", Integer.toString(node.size()));
       node.forEach(item -> add(all, path + "[]", item));

@@ -85,10 +85,9 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
               && hasSucceeded(alone);
       isSameSoFar &=
           alone
-              .filter(
-                  other ->
-                      other.words().equals(each.reading().words())
-                          && changes(each, other).findAny().isEmpty())
+              .filter(other ->
+                  other.words().equals(each.reading().words())
+                      && changes(each, other).findAny().isEmpty())
               .isPresent();
     }
     if (hasConflict) {
@@ -126,18 +125,14 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
     }
     return Optional.of(byResult(Kind.ACCEPTED_TWICE, got, alone))
         .filter(any -> got.is(Result.SUCCESS) && alone.result() != Result.SUCCESS)
-        .filter(
-            any ->
-                map.find(got.name())
-                    .filter(each -> !each.isRead() && !each.isDeletion())
-                    .isPresent())
-        .filter(
-            any ->
-                seen.copy().is(Result.SUCCESS)
-                    && seen.during().stream()
-                        .findFirst()
-                        .filter(other -> other.is(Result.SUCCESS))
-                        .isPresent());
+        .filter(any ->
+            map.find(got.name()).filter(each -> !each.isRead() && !each.isDeletion()).isPresent())
+        .filter(any ->
+            seen.copy().is(Result.SUCCESS)
+                && seen.during().stream()
+                    .findFirst()
+                    .filter(other -> other.is(Result.SUCCESS))
+                    .isPresent());
   }
 
   private static String resultWords(Answered got, Reading alone) {
@@ -170,13 +165,12 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
       boolean isSame = copy.value(path).equals(original.orElseThrow().value(path));
       List<Boolean> areSameAlone =
           order.runs().stream()
-              .map(
-                  run ->
-                      run.copy()
-                          .orElseThrow()
-                          .reading()
-                          .value(path)
-                          .equals(run.find(name).orElseThrow().reading().value(path)))
+              .map(run ->
+                  run.copy()
+                      .orElseThrow()
+                      .reading()
+                      .value(path)
+                      .equals(run.find(name).orElseThrow().reading().value(path)))
               .toList();
       if (areSameAlone.contains(isSame)) {
         continue;
@@ -251,10 +245,9 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
   private Stream<String> changes(Answered got, Reading alone) {
     return got.reading()
         .differences(alone)
-        .filter(
-            path ->
-                !varying.contains(new Order.Field(got.name(), path))
-                    && !VERSION.matcher(path).matches());
+        .filter(path ->
+            !varying.contains(new Order.Field(got.name(), path))
+                && !VERSION.matcher(path).matches());
   }
 
   /** Only numbers and flags are quoted, since any other value may be a secret. */
@@ -263,10 +256,9 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
     boolean isPublic =
         Secrets.maskedName(path).equals(path)
             && Stream.of(value, alone.value(path))
-                .allMatch(
-                    each ->
-                        each.size() == 1
-                            && each.get(0).matches("-?\\d{1,5}(?:\\.\\d{1,2})?|true|false|null"));
+                .allMatch(each ->
+                    each.size() == 1
+                        && each.get(0).matches("-?\\d{1,5}(?:\\.\\d{1,2})?|true|false|null"));
     // One at a time, the second of two twins has changed nothing, and now it has moved a count.
     boolean isDoneTwice =
         seen.step().isTwin()

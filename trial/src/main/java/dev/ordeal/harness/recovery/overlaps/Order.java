@@ -39,15 +39,10 @@ public record Order(String place, List<RunAnswers> runs) {
     return which
         .apply(last())
         .map(Answered::reading)
-        .filter(
-            reading ->
-                runs.stream()
-                    .allMatch(
-                        run ->
-                            which
-                                .apply(run)
-                                .filter(each -> each.is(reading.result()))
-                                .isPresent()));
+        .filter(reading ->
+            runs.stream()
+                .allMatch(
+                    run -> which.apply(run).filter(each -> each.is(reading.result())).isPresent()));
   }
 
   boolean alwaysPasses() {

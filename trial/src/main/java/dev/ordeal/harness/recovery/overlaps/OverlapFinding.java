@@ -113,12 +113,11 @@ public record OverlapFinding(Overlapped seen, Harm harm, List<Order> orders) {
     List<OverlapHistory.Request> tests =
         Stream.concat(during.stream(), seen.later().stream())
             .limit(untilHarm)
-            .map(
-                each ->
-                    request(
-                        each,
-                        each.name().equals(harm.request())
-                            && (!isOfTwins || each.is(Reading.Result.SERVER_ERROR))))
+            .map(each ->
+                request(
+                    each,
+                    each.name().equals(harm.request())
+                        && (!isOfTwins || each.is(Reading.Result.SERVER_ERROR))))
             .toList();
     return new OverlapHistory(
         request(
@@ -136,9 +135,8 @@ public record OverlapFinding(Overlapped seen, Harm harm, List<Order> orders) {
         answered.reading().words(),
         isWrong,
         answered.calls().stream()
-            .map(
-                call ->
-                    call.dependency() + ": " + (call.name().isEmpty() ? "(no name)" : call.name()))
+            .map(call ->
+                call.dependency() + ": " + (call.name().isEmpty() ? "(no name)" : call.name()))
             .toList());
   }
 

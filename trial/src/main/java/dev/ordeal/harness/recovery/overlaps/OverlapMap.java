@@ -66,11 +66,10 @@ public record OverlapMap(List<Entry> entries, Optional<String> remark) {
                     || (!writes.isEmpty() && writes.stream().allMatch(CallRole::deletes)),
                 OwnToken.of(request, all),
                 calls.stream()
-                    .filter(
-                        call ->
-                            isAllowed
-                                && request.last().isComplete()
-                                && earlier.get(request.name()).contains(call))
+                    .filter(call ->
+                        isAllowed
+                            && request.last().isComplete()
+                            && earlier.get(request.name()).contains(call))
                     .map(call -> call.at(Optional.of(request.name()), call.number()))
                     .toList(),
                 i + 1 < all.size()

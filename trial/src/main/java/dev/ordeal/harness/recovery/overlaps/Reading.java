@@ -63,21 +63,18 @@ public record Reading(
     Map<String, String> names = new HashMap<>();
     for (TestRequest request : requests.stream().filter(each -> !each.isRead()).toList()) {
       Fields.ofRequest(request.first().body())
-          .forEach(
-              (path, values) ->
-                  values.stream()
-                      .filter(
-                          text ->
-                              names.size() < MOST_TEXTS
-                                  && values.size() == 1
-                                  && text.length() >= SHORTEST_TEXT
-                                  && !text.matches("[\\d.]+"))
-                      .forEach(
-                          text ->
-                              names.putIfAbsent(
-                                  text,
-                                  "the count of the %s sent by %s"
-                                      .formatted(path, request.name().words()))));
+          .forEach((path, values) ->
+              values.stream()
+                  .filter(text ->
+                      names.size() < MOST_TEXTS
+                          && values.size() == 1
+                          && text.length() >= SHORTEST_TEXT
+                          && !text.matches("[\\d.]+"))
+                  .forEach(text ->
+                      names.putIfAbsent(
+                          text,
+                          "the count of the %s sent by %s"
+                              .formatted(path, request.name().words()))));
     }
     return names;
   }
@@ -109,9 +106,8 @@ public record Reading(
     }
     SortedMap<String, List<String>> values = json.orElseGet(TreeMap::new);
     values.values().removeIf(all -> all.stream().anyMatch(TIME.asMatchPredicate()));
-    values.replaceAll(
-        (path, all) ->
-            all.toString().length() > LONGEST_VALUE ? List.of("#" + all.hashCode()) : all);
+    values.replaceAll((path, all) ->
+        all.toString().length() > LONGEST_VALUE ? List.of("#" + all.hashCode()) : all);
     if (!answer.location().isEmpty()) {
       values.put(REDIRECT, List.of(answer.location()));
     }
@@ -132,12 +128,11 @@ public record Reading(
 
   private static boolean hasError(Map<String, List<String>> json) {
     return json.entrySet().stream()
-        .anyMatch(
-            field ->
-                ERROR.matcher(field.getKey()).matches()
-                    ? !NO_ERROR.containsAll(field.getValue())
-                    : !Collections.disjoint(
-                        FAILURES.getOrDefault(field.getKey(), Set.of()), field.getValue()));
+        .anyMatch(field ->
+            ERROR.matcher(field.getKey()).matches()
+                ? !NO_ERROR.containsAll(field.getValue())
+                : !Collections.disjoint(
+                    FAILURES.getOrDefault(field.getKey(), Set.of()), field.getValue()));
   }
 
   /** Many APIs give a number that is 0 or 200 for a success, and anything else for an error. */
@@ -145,10 +140,8 @@ public record Reading(
     Map<String, List<String>> success =
         usual.flatMap(each -> Fields.ofJson(each.body())).orElseGet(TreeMap::new);
     return CODES.stream()
-        .filter(
-            key ->
-                List.of(List.of("0"), List.of("200"))
-                    .contains(success.getOrDefault(key, List.of())))
+        .filter(key ->
+            List.of(List.of("0"), List.of("200")).contains(success.getOrDefault(key, List.of())))
         .anyMatch(key -> !success.get(key).equals(json.get(key)));
   }
 

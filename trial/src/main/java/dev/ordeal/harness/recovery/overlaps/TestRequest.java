@@ -53,13 +53,12 @@ public record TestRequest(Call.Request name, boolean isRead, Exchange first, Exc
       Optional<String> operation =
           graphql
               .map(found -> found.group(2))
-              .or(
-                  () ->
-                      RPC.matcher(body)
-                          .results()
-                          .filter(any -> body.contains("\"params\""))
-                          .map(found -> found.group(1))
-                          .findFirst())
+              .or(() ->
+                  RPC.matcher(body)
+                      .results()
+                      .filter(any -> body.contains("\"params\""))
+                      .map(found -> found.group(1))
+                      .findFirst())
               .filter(word -> Secrets.maskedName(word).equals(word));
       String name = each.request().name() + operation.map(" "::concat).orElse("");
       all.add(

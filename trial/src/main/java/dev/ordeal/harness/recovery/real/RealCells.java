@@ -89,13 +89,11 @@ public record RealCells(
                     .toList(),
                 space.nemesis().equals(ExplorationSpace.MAIN) ? List.of() : space.faults())
             .without(cell -> ComposeTarget.of(target).flatMap(compose -> obstacle(cell, compose)))
-            .without(
-                cell ->
-                    Optional.of("its updateStrategy is OnDelete")
-                        .filter(
-                            any ->
-                                cell.fault() == ServiceFault.ROLLING_UPDATE
-                                    && !target.hasRollingUpdate(cell.service().name())));
+            .without(cell ->
+                Optional.of("its updateStrategy is OnDelete")
+                    .filter(any ->
+                        cell.fault() == ServiceFault.ROLLING_UPDATE
+                            && !target.hasRollingUpdate(cell.service().name())));
     List<Cell> cells = new ArrayList<>(all.cells());
     if (cells.isEmpty() && !space.watchesCalls()) {
       throw new IllegalArgumentException(String.join("; ", all.leftOut()));
@@ -107,20 +105,17 @@ public record RealCells(
     ServiceFault upgrade = target.hasPods() ? ServiceFault.ROLLING_UPDATE : ServiceFault.REPLACE;
     if (!target.nextImages().isEmpty()
         && cells.stream()
-            .noneMatch(
-                cell ->
-                    cell.fault() == upgrade
-                        && target.nextImages().containsKey(cell.service().name()))) {
+            .noneMatch(cell ->
+                cell.fault() == upgrade
+                    && target.nextImages().containsKey(cell.service().name()))) {
       throw new IllegalArgumentException(
           "upgrade-to needs the column %s for a service with that image: add %s to --nemesis"
               .formatted(upgrade.words(), upgrade.fault()));
     }
     target
         .nextImages()
-        .forEach(
-            (service, image) ->
-                notes.accept(
-                    "%s gives %s the image %s".formatted(upgrade.words(), service, image)));
+        .forEach((service, image) ->
+            notes.accept("%s gives %s the image %s".formatted(upgrade.words(), service, image)));
     if (cells.size() < shards && !cells.isEmpty()) {
       throw new IllegalArgumentException(
           "the table has %s, which is too few: choose more faults or services, or fewer shards"
@@ -219,12 +214,8 @@ public record RealCells(
     return Optional.of(
             this.<WalkStep.Overlap>share(target, step -> step.request().name().hashCode()))
         .filter(any -> space.overlapsRequests())
-        .filter(
-            any ->
-                target
-                    .suite()
-                    .filter(tests -> !tests.isOfHealth() && !tests.onlyWrites())
-                    .isPresent());
+        .filter(any ->
+            target.suite().filter(tests -> !tests.isOfHealth() && !tests.onlyWrites()).isPresent());
   }
 
   private <T extends WalkStep.AtCall> UnaryOperator<List<T>> share(

@@ -105,10 +105,9 @@ public final class RealTrial implements Walk, TrialListener, Coordinator.OfWalk 
       throws TrialException, IOException {
     TestSuite.of(scenario.plan().target())
         .flatMap(suite -> suite.unnamed().or(suite::missingProgram))
-        .ifPresent(
-            why -> {
-              throw new IllegalArgumentException(why);
-            });
+        .ifPresent(why -> {
+          throw new IllegalArgumentException(why);
+        });
     RealTrial trial = new RealTrial(scenario, steps, coordinator);
     Optional<TrialResult> run = trial.run(copies);
     if (last.get().isPresent()) {

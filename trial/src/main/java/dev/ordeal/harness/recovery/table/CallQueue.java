@@ -139,16 +139,13 @@ final class CallQueue {
             .toList();
     steps.forEach(this::add);
     entries =
-        entries.map(
-            all ->
-                Stream.concat(
-                        all.stream(),
-                        once.stream()
-                            .filter(
-                                each ->
-                                    steps.stream()
-                                        .anyMatch(step -> step.call().equals(each.call()))))
-                    .toList());
+        entries.map(all ->
+            Stream.concat(
+                    all.stream(),
+                    once.stream()
+                        .filter(each ->
+                            steps.stream().anyMatch(step -> step.call().equals(each.call()))))
+                .toList());
     obstacle = obstacle.filter(any -> steps.isEmpty());
     noteObstacle();
   }
@@ -200,12 +197,11 @@ final class CallQueue {
     Set<String> blocked =
         questions.stream()
             .filter(each -> each.hasBegun() && !each.isSettledAs(Outcome::isPass))
-            .filter(
-                each ->
-                    each.report(Kind.SHARED)
-                        .map(Report::result)
-                        .filter(CallQueue::takesLong)
-                        .isPresent())
+            .filter(each ->
+                each.report(Kind.SHARED)
+                    .map(Report::result)
+                    .filter(CallQueue::takesLong)
+                    .isPresent())
             .map(each -> each.fault().target())
             .collect(Collectors.toSet());
     return questions.stream()
@@ -227,9 +223,8 @@ final class CallQueue {
     Optional<Question> next =
         waiting()
             .min(
-                Comparator.comparing(
-                        (Question each) ->
-                            crashes.getOrDefault(each.fault().target(), 0) >= CRASHES_IN_A_ROW)
+                Comparator.comparing((Question each) ->
+                        crashes.getOrDefault(each.fault().target(), 0) >= CRASHES_IN_A_ROW)
                     .thenComparing(each -> stepOf(each).way().isLasting())
                     .thenComparing(each -> isQuick(each) == prefersRestarts())
                     .thenComparing(each -> isOfStart(each) != areStartsBehind()));
@@ -238,9 +233,8 @@ final class CallQueue {
             && questions.size() < most
             && !unlearned.isEmpty()
             && (prefersRestarts() || next.filter(CallQueue::isQuick).isEmpty())
-            && next.filter(
-                    each ->
-                        isOfStart(each) || (stepOf(each).restartsCaller() && !areStartsBehind()))
+            && next.filter(each ->
+                    isOfStart(each) || (stepOf(each).restartsCaller() && !areStartsBehind()))
                 .isEmpty();
     return learnsFirst
         ? Optional.of(new Job.LearnStart(unlearned.get(0)))
@@ -319,18 +313,17 @@ final class CallQueue {
                     each -> stepOf(each).call(),
                     Collectors.mapping(CallQueue::attempt, Collectors.toList())));
     return entries.orElse(List.of()).stream()
-        .map(
-            entry ->
-                new CallRow(
-                        entry.call().request().map(Call.Request::words).orElse(""),
-                        entry.position(),
-                        entry.call().caller(),
-                        entry.call().dependency(),
-                        entry.call().when() == Call.When.AFTER_START
-                            ? entry.call().words()
-                            : entry.call().name(),
-                        List.of())
-                    .with(byCall.getOrDefault(entry.call(), List.of())))
+        .map(entry ->
+            new CallRow(
+                    entry.call().request().map(Call.Request::words).orElse(""),
+                    entry.position(),
+                    entry.call().caller(),
+                    entry.call().dependency(),
+                    entry.call().when() == Call.When.AFTER_START
+                        ? entry.call().words()
+                        : entry.call().name(),
+                    List.of())
+                .with(byCall.getOrDefault(entry.call(), List.of())))
         .toList();
   }
 

@@ -242,9 +242,8 @@ final class Dispatcher {
     // A copy that is passing its trial will soon be free for the check that the tests can fail.
     boolean hasFreeSoon =
         copies.stream()
-            .anyMatch(
-                each ->
-                    each.trial().filter(job -> job.question().evidence().isEmpty()).isPresent());
+            .anyMatch(each ->
+                each.trial().filter(job -> job.question().evidence().isEmpty()).isPresent());
     return forFreshCopies().size()
         + (needsBreaker() ? 1 : 0)
         + (needsOverlapper() ? 1 : 0)
@@ -369,12 +368,11 @@ final class Dispatcher {
         .waitingForCopy()
         .filter(cell -> !copy.hasHadCalls() && (copy.isFresh() || !planner.isInDoubt(cell)))
         .min(Comparator.comparing(planner::isInDoubt))
-        .<Job>map(
-            cell ->
-                cell.trial(
-                    copy.isFresh() && (isSeveral() || planner.isInDoubt(cell))
-                        ? Kind.ALONE
-                        : Kind.SHARED))
+        .<Job>map(cell ->
+            cell.trial(
+                copy.isFresh() && (isSeveral() || planner.isInDoubt(cell))
+                    ? Kind.ALONE
+                    : Kind.SHARED))
         .or(() -> Optional.of(new Job.StopAll()).filter(any -> awaitsStopAll()));
   }
 
@@ -459,10 +457,9 @@ final class Dispatcher {
     planner.learn(report);
     planner.settle(isSeveral());
     copies.stream()
-        .filter(
-            each ->
-                each.trial().filter(trial -> !trial.question().isOpen()).isPresent()
-                    || (each.state() == Copy.State.STARTING && isComplete()))
+        .filter(each ->
+            each.trial().filter(trial -> !trial.question().isOpen()).isPresent()
+                || (each.state() == Copy.State.STARTING && isComplete()))
         .forEach(Copy::end);
   }
 }

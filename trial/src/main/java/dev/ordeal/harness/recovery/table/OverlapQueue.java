@@ -169,11 +169,10 @@ final class OverlapQueue {
     if (later.indexOf(step.until()) > 0) {
       waiting.add(0, step);
     }
-    waiting.replaceAll(
-        each ->
-            each.call().equals(step.call()) && later.indexOf(each.until()) > 0
-                ? new Overlap(each.call(), each.until(), /* isLate= */ true)
-                : each);
+    waiting.replaceAll(each ->
+        each.call().equals(step.call()) && later.indexOf(each.until()) > 0
+            ? new Overlap(each.call(), each.until(), /* isLate= */ true)
+            : each);
   }
 
   private static boolean hasSameRead(Overlap one, Overlap other) {
@@ -198,9 +197,8 @@ final class OverlapQueue {
                         .collect(Collectors.groupingBy(Overlap::request, Collectors.counting()))
                         .entrySet()
                         .stream()
-                        .map(
-                            rest ->
-                                row(rest.getKey(), 0, rest.getValue(), State.LEFT_OUT, List.of())))
+                        .map(rest ->
+                            row(rest.getKey(), 0, rest.getValue(), State.LEFT_OUT, List.of())))
                 .toList())
         .stream()
         .filter(row -> row.tried() + row.leftOut() > 0)
@@ -236,11 +234,10 @@ final class OverlapQueue {
     }
     State state =
         answer
-            .map(
-                each ->
-                    each.outcome().isFailure()
-                        ? State.FAILED
-                        : each.outcome().isPass() ? State.WARNING : State.UNCLEAR)
+            .map(each ->
+                each.outcome().isFailure()
+                    ? State.FAILED
+                    : each.outcome().isPass() ? State.WARNING : State.UNCLEAR)
             .orElse(State.SUSPECTED);
     return row(request, 1, 0, state, look.get().finding().map(Diagnosis::title).stream().toList());
   }

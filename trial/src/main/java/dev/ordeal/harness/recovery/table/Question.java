@@ -310,13 +310,11 @@ public final class Question {
     return report(Kind.SHARED)
         .filter(look -> look.outcome().isFailure())
         .flatMap(Report::finding)
-        .map(
-            found ->
-                new Likeness(
-                    found.group(),
-                    call.request()
-                        .filter(
-                            any -> found.symptom() == Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE)));
+        .map(found ->
+            new Likeness(
+                found.group(),
+                call.request()
+                    .filter(any -> found.symptom() == Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE)));
   }
 
   private boolean mayBeLeftovers(Report report) {
@@ -333,9 +331,8 @@ public final class Question {
     }
     Kind waiting = hasBegun(Kind.ALONE) && !isCall() ? Kind.ALONE : Kind.SHARED;
     return Optional.of(waiting == Kind.SHARED ? Kind.ALONE : Kind.RESTARTS)
-        .filter(
-            kind ->
-                suspected.contains(waiting) && !reports.containsKey(waiting) && !hasBegun(kind));
+        .filter(kind ->
+            suspected.contains(waiting) && !reports.containsKey(waiting) && !hasBegun(kind));
   }
 
   /**

@@ -74,12 +74,11 @@ final class Remedies {
     if (traffic.isEmpty() && !mayBeCopies) {
       return Optional.of(new Remedy(setup.alone(), Optional.empty()))
           .filter(any -> !isFlaky && copies.runAlone())
-          .map(
-              remedy ->
-                  alone(
-                      remedy,
-                      "the tests may need a container_name, which only one copy can have: "
-                          + unfit.words()));
+          .map(remedy ->
+              alone(
+                  remedy,
+                  "the tests may need a container_name, which only one copy can have: "
+                      + unfit.words()));
     }
     Setup next = traffic.map(setup::with).orElse(setup);
     if (isFlaky) {

@@ -252,13 +252,12 @@ public final class TableMachine {
         .addCopy(
             () ->
                 present.baseline.stream()
-                    .allMatch(
-                        first ->
-                            estimate(first)
-                                    .ofCells(dispatcher().workers())
-                                    .minus(first.watchLength())
-                                    .toNanos()
-                                > 2 * present.lastLaunchNanos),
+                    .allMatch(first ->
+                        estimate(first)
+                                .ofCells(dispatcher().workers())
+                                .minus(first.watchLength())
+                                .toNanos()
+                            > 2 * present.lastLaunchNanos),
             now);
   }
 
@@ -487,13 +486,12 @@ public final class TableMachine {
         all.stream()
             .flatMap(each -> each.job().stream())
             .filter(job -> job.isOfCalls() || job instanceof Job.Trial)
-            .map(
-                job ->
-                    job.isOverlap()
-                        ? "overlaps"
-                        : job.isOfCalls()
-                            ? "broken calls"
-                            : ((Job.Trial) job).question().fault().name())
+            .map(job ->
+                job.isOverlap()
+                    ? "overlaps"
+                    : job.isOfCalls()
+                        ? "broken calls"
+                        : ((Job.Trial) job).question().fault().name())
             .distinct()
             .toList();
     if (all.size() == 1 || (present.baseline.isEmpty() && !all.isEmpty())) {

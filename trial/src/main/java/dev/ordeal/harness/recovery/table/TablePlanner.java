@@ -58,10 +58,8 @@ final class TablePlanner {
   void plan(RecoveryTrials trials, List<Cell> order) {
     List<Question> cells =
         order.stream()
-            .map(
-                cell ->
-                    find(cell)
-                        .orElseGet(() -> new Question(Question.Fault.of(cell, trials, limit))))
+            .map(cell ->
+                find(cell).orElseGet(() -> new Question(Question.Fault.of(cell, trials, limit))))
             .toList();
     questions.removeIf(each -> !each.isCall());
     questions.addAll(0, cells);
@@ -160,13 +158,12 @@ final class TablePlanner {
   /** Returns the trials that are needed and have not begun. */
   Stream<Job.Trial> repeats() {
     return open()
-        .flatMap(
-            each ->
-                need(each) instanceof Question.Try next
-                        && !each.hasBegun(next.kind())
-                        && !awaitsOther(each, next.kind())
-                    ? Stream.of(each.trial(next.kind()))
-                    : Stream.empty());
+        .flatMap(each ->
+            need(each) instanceof Question.Try next
+                    && !each.hasBegun(next.kind())
+                    && !awaitsOther(each, next.kind())
+                ? Stream.of(each.trial(next.kind()))
+                : Stream.empty());
   }
 
   /** A repeat waits for the repeat of a similar question, whose result may settle both. */
@@ -204,11 +201,10 @@ final class TablePlanner {
   /** Returns the trials that only lack their control. */
   Stream<Report> proofs() {
     return open()
-        .flatMap(
-            each ->
-                need(each) instanceof Question.Believe proof
-                    ? Stream.of(proof.report())
-                    : Stream.empty());
+        .flatMap(each ->
+            need(each) instanceof Question.Believe proof
+                ? Stream.of(proof.report())
+                : Stream.empty());
   }
 
   /** Returns the trials that are expected, and have not begun. */
@@ -354,20 +350,16 @@ final class TablePlanner {
   /** Names the failures of shared copies that no answer accounts for. */
   List<String> otherFailures() {
     return all()
-        .flatMap(
-            each ->
-                each
-                    .report(Kind.SHARED)
-                    .filter(Report::provesFailure)
-                    .filter(
-                        once ->
-                            each.isSettledAs(
-                                shown -> shown != once.outcome() && shown != Outcome.UNCLEAR))
-                    .map(
-                        once ->
-                            "%s is suspected, and not confirmed: %s"
-                                .formatted(each.fault().name(), once.result().words()))
-                    .stream())
+        .flatMap(each ->
+            each
+                .report(Kind.SHARED)
+                .filter(Report::provesFailure)
+                .filter(once ->
+                    each.isSettledAs(shown -> shown != once.outcome() && shown != Outcome.UNCLEAR))
+                .map(once ->
+                    "%s is suspected, and not confirmed: %s"
+                        .formatted(each.fault().name(), once.result().words()))
+                .stream())
         .toList();
   }
 }

@@ -116,11 +116,10 @@ public final class TableResults {
   void sends(TrafficNote begun) {
     if (traffic.stream().noneMatch(each -> each.hasRequests() == begun.hasRequests())) {
       if (saidTraffic
-          .filter(
-              before ->
-                  before.hasRequests()
-                      && before.fallback().equals(begun.fallback())
-                      && begun.hasRequests())
+          .filter(before ->
+              before.hasRequests()
+                  && before.fallback().equals(begun.fallback())
+                  && begun.hasRequests())
           .isPresent()) {
         said.add(begun.words()); // Only its measured rate is new.
       }
@@ -206,10 +205,8 @@ public final class TableResults {
     return question
         .fault()
         .cell()
-        .flatMap(
-            cell ->
-                tally.add(
-                    trials.cells().indexOf(cell), answer.result(), answer.trial().tookEffect()));
+        .flatMap(cell ->
+            tally.add(trials.cells().indexOf(cell), answer.result(), answer.trial().tookEffect()));
   }
 
   /** Hears why the tests can judge no fault. That ends the search. */
@@ -245,14 +242,13 @@ public final class TableResults {
     for (Question each : planner.all().filter(Question::isSuspected).toList()) {
       each.fault()
           .cell()
-          .map(
-              cell ->
-                  new RecoveryCell(
-                      cell.service().name(),
-                      cell.column(),
-                      RecoveryCell.State.SUSPECTED,
-                      0,
-                      "Not confirmed so far: " + each.evidence().orElseThrow()))
+          .map(cell ->
+              new RecoveryCell(
+                  cell.service().name(),
+                  cell.column(),
+                  RecoveryCell.State.SUSPECTED,
+                  0,
+                  "Not confirmed so far: " + each.evidence().orElseThrow()))
           .ifPresent(suspected::add);
     }
     return RecoveryCell.merged(tally.table().cells(), suspected);

@@ -140,24 +140,22 @@ public final class TableRun {
   /** The first copy may end meanwhile, and the answer then matters no more. */
   private void askFirstCopy(SlowAnswer answer) {
     CopyWork first = works.values().iterator().next();
-    place.inThread(
-        () -> {
-          try {
-            Event event = answer.get();
-            whileRuns(first, () -> hear(event));
-          } catch (IOException | RuntimeException e) {
-            whileRuns(first, () -> fail(e));
-          }
-        });
+    place.inThread(() -> {
+      try {
+        Event event = answer.get();
+        whileRuns(first, () -> hear(event));
+      } catch (IOException | RuntimeException e) {
+        whileRuns(first, () -> fail(e));
+      }
+    });
   }
 
   private void whileRuns(CopyWork work, Runnable task) {
-    loop.execute(
-        () -> {
-          if (work.launch().copy().state() != Copy.State.ENDING && !work.isUnfit()) {
-            task.run();
-          }
-        });
+    loop.execute(() -> {
+      if (work.launch().copy().state() != Copy.State.ENDING && !work.isUnfit()) {
+        task.run();
+      }
+    });
   }
 
   private void interrupt() {

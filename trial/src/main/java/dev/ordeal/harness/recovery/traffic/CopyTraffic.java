@@ -183,10 +183,9 @@ public final class CopyTraffic {
         new Outcomes(
             UserImpact.Source.REQUESTS,
             all.stream()
-                .filter(
-                    each ->
-                        !stale.contains(each.request())
-                            || each.outcome().beganNanos() < recoveredNanos.orElseThrow())
+                .filter(each ->
+                    !stale.contains(each.request())
+                        || each.outcome().beganNanos() < recoveredNanos.orElseThrow())
                 .map(RequestStream.Sample::outcome)
                 .toList(),
             last.size()),

@@ -72,11 +72,10 @@ record EarlierRead(
         .filter(answer -> GONE.contains(answer.status()) || answer.status() == status)
         .filter(answer -> answer.status() != status || (answer.isRead() && !isFilled(answer)))
         .filter(any -> !isKeptIn(reply))
-        .map(
-            answer ->
-                answer.status() == status
-                    ? name.words() + " lacks values that it had before the fault"
-                    : "%s got status %s before the fault, and gets %s now"
-                        .formatted(name.words(), status, answer.status()));
+        .map(answer ->
+            answer.status() == status
+                ? name.words() + " lacks values that it had before the fault"
+                : "%s got status %s before the fault, and gets %s now"
+                    .formatted(name.words(), status, answer.status()));
   }
 }

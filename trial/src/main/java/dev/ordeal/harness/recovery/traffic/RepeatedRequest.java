@@ -69,11 +69,10 @@ record RepeatedRequest(
     return others.stream()
         .filter(each -> each.request().equals(request.request()))
         .findFirst()
-        .or(
-            () ->
-                others.size() == own.requests().size()
-                    ? Optional.of(others.get(own.requests().indexOf(request)))
-                    : Optional.empty())
+        .or(() ->
+            others.size() == own.requests().size()
+                ? Optional.of(others.get(own.requests().indexOf(request)))
+                : Optional.empty())
         .filter(RepeatedRequest::isSuccess);
   }
 

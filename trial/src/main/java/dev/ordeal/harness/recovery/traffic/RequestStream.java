@@ -174,20 +174,19 @@ final class RequestStream {
    */
   synchronized void followUnderWay(
       String service, Executor in, Consumer<CopyTraffic.AtStop> ended) {
-    underWay.forEach(
-        (sent, request) -> {
-          long longest = 2 * load.usualNanos().get(request) + SECOND / 2;
-          if (sent.isDelivered() && !sent.reply().isDone() && request.servers().contains(service)) {
-            sent.reply()
-                .thenAcceptAsync(
-                    reply -> {
-                      if (reply.nanos() <= longest) {
-                        ended.accept(atStop(request, reply));
-                      }
-                    },
-                    in);
-          }
-        });
+    underWay.forEach((sent, request) -> {
+      long longest = 2 * load.usualNanos().get(request) + SECOND / 2;
+      if (sent.isDelivered() && !sent.reply().isDone() && request.servers().contains(service)) {
+        sent.reply()
+            .thenAcceptAsync(
+                reply -> {
+                  if (reply.nanos() <= longest) {
+                    ended.accept(atStop(request, reply));
+                  }
+                },
+                in);
+      }
+    });
   }
 
   private static CopyTraffic.AtStop atStop(RepeatedRequest request, Reply reply) {

@@ -54,15 +54,14 @@ final class SentRequest implements CallTaps.Observer {
     CompletableFuture<End> timed = end; // The timer must not keep the bytes of the answer.
     clock.after(PATIENCE_NANOS, () -> timed.complete(End.BY_TIME));
     reply =
-        end.thenApply(
-            how -> {
-              handle.ifPresent(RequestSender.Sent::end);
-              return new Reply(
-                  beganNanos,
-                  clock.now(),
-                  Answer.of(bytes.toByteArray()).filter(any -> how == End.BY_SERVER),
-                  how == End.BY_TIME);
-            });
+        end.thenApply(how -> {
+          handle.ifPresent(RequestSender.Sent::end);
+          return new Reply(
+              beganNanos,
+              clock.now(),
+              Answer.of(bytes.toByteArray()).filter(any -> how == End.BY_SERVER),
+              how == End.BY_TIME);
+        });
   }
 
   CompletableFuture<Reply> reply() {

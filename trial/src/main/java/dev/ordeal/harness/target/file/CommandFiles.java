@@ -61,20 +61,16 @@ record CommandFiles(List<Value> words, Path folder) {
    */
   Optional<String> missing() {
     return IntStream.range(0, words.size())
-        .filter(
-            i ->
-                i == 0
-                    ? word(0).contains("/")
-                    : (i == 1 || word(i - 1).equals("-jar")) && isCode(i))
+        .filter(i ->
+            i == 0 ? word(0).contains("/") : (i == 1 || word(i - 1).equals("-jar")) && isCode(i))
         .filter(i -> RELATIVE.matcher(word(i)).matches() && !Files.exists(folder.resolve(word(i))))
-        .mapToObj(
-            i ->
-                words
-                    .get(i)
-                    .wrong(
-                        "there is no file %s in %s, the folder of the target file"
-                            .formatted(word(i), folder))
-                    .getMessage())
+        .mapToObj(i ->
+            words
+                .get(i)
+                .wrong(
+                    "there is no file %s in %s, the folder of the target file"
+                        .formatted(word(i), folder))
+                .getMessage())
         .findFirst();
   }
 
@@ -135,9 +131,9 @@ record CommandFiles(List<Value> words, Path folder) {
       context.put(name, folder.resolve(path));
       dockerfile.append(
           """
-    COPY %1$s /%1$s
-    RUN ["bash", "-c", "[ -e '%2$s' ] || { mkdir -p '%3$s' && cp /%1$s '%2$s' && chmod 755 '%2$s'; }"]
-    """
+          COPY %1$s /%1$s
+          RUN ["bash", "-c", "[ -e '%2$s' ] || { mkdir -p '%3$s' && cp /%1$s '%2$s' && chmod 755 '%2$s'; }"]
+          """
               .formatted(name, path, Path.of(".", path).getParent()));
     }
     return new Image(base.tag(), dockerfile.toString(), context);

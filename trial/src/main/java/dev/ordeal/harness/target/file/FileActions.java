@@ -41,9 +41,8 @@ record FileActions(
     file.optional("maintenance")
         .map(Value::entries)
         .orElse(Map.of())
-        .forEach(
-            (name, call) ->
-                tasks.put(taskName(name, call), AdminCall.read(call, folder, List.of())));
+        .forEach((name, call) ->
+            tasks.put(taskName(name, call), AdminCall.read(call, folder, List.of())));
     return new FileActions(
         upgrade.map(fields -> NodeStart.read(file.required("node"), folder).upgraded(fields)),
         upgrade.flatMap(fields -> fields.optional("rollback")).map(Value::flag).orElse(false),
@@ -70,11 +69,10 @@ record FileActions(
   /** Returns the commands that run beside the clients. */
   List<ClientProgram> programs() {
     return Stream.concat(tasks.values().stream(), members.map(Members::change).stream())
-        .flatMap(
-            call ->
-                call instanceof AdminCall.Command command
-                    ? Stream.of(command.program())
-                    : Stream.empty())
+        .flatMap(call ->
+            call instanceof AdminCall.Command command
+                ? Stream.of(command.program())
+                : Stream.empty())
         .toList();
   }
 

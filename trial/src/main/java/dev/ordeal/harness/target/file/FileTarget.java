@@ -130,13 +130,12 @@ record FileTarget(
     NodeStart start = node.get();
     return start
         .imageName()
-        .map(
-            image ->
-                new NodeImage(
-                    image,
-                    start.beside().folder(),
-                    start.beside().code(),
-                    actions.upgrade().orElse(start).needsImage()));
+        .map(image ->
+            new NodeImage(
+                image,
+                start.beside().folder(),
+                start.beside().code(),
+                actions.upgrade().orElse(start).needsImage()));
   }
 
   @Override
@@ -172,11 +171,10 @@ record FileTarget(
     return clients
         .ready(view)
         .thenApply(any -> true)
-        .exceptionallyCompose(
-            failure ->
-                RefusedLogin.isIn(failure.toString())
-                    ? CompletableFuture.failedStage(failure)
-                    : CompletableFuture.completedStage(true))
+        .exceptionallyCompose(failure ->
+            RefusedLogin.isIn(failure.toString())
+                ? CompletableFuture.failedStage(failure)
+                : CompletableFuture.completedStage(true))
         .toCompletableFuture()
         .completeOnTimeout(true, 2, TimeUnit.SECONDS);
   }
@@ -300,29 +298,25 @@ record FileTarget(
   public Optional<Target> upgraded() {
     return actions
         .upgrade()
-        .map(
-            next ->
-                new FileTarget(
-                    name,
-                    clients,
-                    port,
-                    nodePorts,
-                    Optional.of(next),
-                    cluster,
-                    actions.afterUpgrade(),
-                    promises,
-                    readyTest,
-                    startLimit));
+        .map(next ->
+            new FileTarget(
+                name,
+                clients,
+                port,
+                nodePorts,
+                Optional.of(next),
+                cluster,
+                actions.afterUpgrade(),
+                promises,
+                readyTest,
+                startLimit));
   }
 
   @Override
   public Optional<String> upgradeRefusal() {
     return upgradeTo()
-        .map(
-            any ->
-                "upgrade-to does not change the command of "
-                    + name
-                    + ": use its section 'upgrade'");
+        .map(any ->
+            "upgrade-to does not change the command of " + name + ": use its section 'upgrade'");
   }
 
   @Override
@@ -333,12 +327,10 @@ record FileTarget(
   @Override
   public List<Task> maintenance() {
     return actions.tasks().entrySet().stream()
-        .map(
-            task ->
-                new Task(
-                    task.getKey(),
-                    view ->
-                        task.getValue().run(view, port.name(), Map.of(), AdminCall.ACTION_LIMIT)))
+        .map(task ->
+            new Task(
+                task.getKey(),
+                view -> task.getValue().run(view, port.name(), Map.of(), AdminCall.ACTION_LIMIT)))
         .toList();
   }
 
@@ -355,19 +347,18 @@ record FileTarget(
   @Override
   public CompletionStage<Boolean> changeMembers(
       ClientView view, long number, List<String> members) {
-    return Probe.ask(
-        () -> {
-          actions
-              .members()
-              .orElseThrow()
-              .change()
-              .run(
-                  view,
-                  port.name(),
-                  Map.of("members", String.join(",", members), "change", number),
-                  AdminCall.ACTION_LIMIT);
-          return true;
-        });
+    return Probe.ask(() -> {
+      actions
+          .members()
+          .orElseThrow()
+          .change()
+          .run(
+              view,
+              port.name(),
+              Map.of("members", String.join(",", members), "change", number),
+              AdminCall.ACTION_LIMIT);
+      return true;
+    });
   }
 
   @Override

@@ -39,19 +39,17 @@ public final class FormingClient implements Client {
 
   @Override
   public CompletionStage<Completion> invoke(Operation operation) {
-    return Probe.ask(
-        () -> {
-          if (form.isPresent()) {
-            long deadline = System.nanoTime() + limit.toNanos();
-            for (String node : view.nodes()) {
-              retry(deadline, () -> requireListening(node));
-            }
-            retry(
-                System.nanoTime() + limit.toNanos(),
-                () -> form.get().run(view, port, Map.of(), limit));
-          }
-          return Completion.ok(null);
-        });
+    return Probe.ask(() -> {
+      if (form.isPresent()) {
+        long deadline = System.nanoTime() + limit.toNanos();
+        for (String node : view.nodes()) {
+          retry(deadline, () -> requireListening(node));
+        }
+        retry(
+            System.nanoTime() + limit.toNanos(), () -> form.get().run(view, port, Map.of(), limit));
+      }
+      return Completion.ok(null);
+    });
   }
 
   private interface Attempt {

@@ -41,12 +41,11 @@ record HttpAnswers(List<Rule> rules) {
     List<Rule> rules = new ArrayList<>();
     request
         .entries()
-        .forEach(
-            (key, value) -> {
-              if (List.of("ok", "absent", "mismatch", "fail").contains(key)) {
-                rules.addAll(rules(Meaning.valueOf(key.toUpperCase(Locale.ROOT)), value));
-              }
-            });
+        .forEach((key, value) -> {
+          if (List.of("ok", "absent", "mismatch", "fail").contains(key)) {
+            rules.addAll(rules(Meaning.valueOf(key.toUpperCase(Locale.ROOT)), value));
+          }
+        });
     failures.ifPresent(value -> rules.addAll(rules(Meaning.FAIL, value)));
     if (!request.entries().containsKey("ok")) {
       rules.add(new Rule(Meaning.OK, false, Answer::isDone));

@@ -75,15 +75,14 @@ final class HttpRequestTemplate {
   private void headers(Value given) {
     given
         .entries()
-        .forEach(
-            (name, value) -> {
-              Template template = kept(Template.read(value, names));
-              if (!HEADER_NAME.matcher(name).matches()
-                  || !HEADER_VALUE.matcher(value.scalar()).matches()) {
-                throw value.wrong("a header has a word as its name, and one line of ASCII");
-              }
-              headers.put(name, values -> template.fill(values, HttpRequestTemplate::inHeader));
-            });
+        .forEach((name, value) -> {
+          Template template = kept(Template.read(value, names));
+          if (!HEADER_NAME.matcher(name).matches()
+              || !HEADER_VALUE.matcher(value.scalar()).matches()) {
+            throw value.wrong("a header has a word as its name, and one line of ASCII");
+          }
+          headers.put(name, values -> template.fill(values, HttpRequestTemplate::inHeader));
+        });
   }
 
   private Part<String> body(Fields fields) {
@@ -117,11 +116,10 @@ final class HttpRequestTemplate {
     value.entries().forEach((name, field) -> form.put(name, kept(Template.read(field, names))));
     return values ->
         form.entrySet().stream()
-            .map(
-                field ->
-                    inUrl(field.getKey())
-                        + "="
-                        + inUrl(field.getValue().fill(values, UnaryOperator.identity())))
+            .map(field ->
+                inUrl(field.getKey())
+                    + "="
+                    + inUrl(field.getValue().fill(values, UnaryOperator.identity())))
             .collect(Collectors.joining("&"));
   }
 
@@ -134,9 +132,8 @@ final class HttpRequestTemplate {
               (name, field) -> fields.put(kept(Template.read(field, name, names)), json(field)));
       return values -> {
         ObjectNode object = JSON.objectNode();
-        fields.forEach(
-            (name, field) ->
-                object.set(name.fill(values, UnaryOperator.identity()), field.apply(values)));
+        fields.forEach((name, field) ->
+            object.set(name.fill(values, UnaryOperator.identity()), field.apply(values)));
         return object;
       };
     }

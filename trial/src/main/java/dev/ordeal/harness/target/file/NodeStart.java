@@ -103,13 +103,12 @@ record NodeStart(
     mapping
         .map(Value::entries)
         .orElse(Map.of())
-        .forEach(
-            (name, value) -> {
-              if (!name.matches("\\w[\\w.-]*")) {
-                throw value.wrong("expected a name of letters, digits, '.', '_' and '-' for this");
-              }
-              templates.put(name, Template.read(value, NAMES));
-            });
+        .forEach((name, value) -> {
+          if (!name.matches("\\w[\\w.-]*")) {
+            throw value.wrong("expected a name of letters, digits, '.', '_' and '-' for this");
+          }
+          templates.put(name, Template.read(value, NAMES));
+        });
     return templates;
   }
 

@@ -84,13 +84,12 @@ record OwnClients(
         .toCompletableFuture()
         .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
         .whenComplete((read, failure) -> client.close())
-        .thenApply(
-            read -> {
-              if (read.type() != EventType.OK) {
-                throw new IllegalStateException(
-                    "a read fails (if it may, set 'ready' in the file): " + read.error());
-              }
-              return true;
-            });
+        .thenApply(read -> {
+          if (read.type() != EventType.OK) {
+            throw new IllegalStateException(
+                "a read fails (if it may, set 'ready' in the file): " + read.error());
+          }
+          return true;
+        });
   }
 }

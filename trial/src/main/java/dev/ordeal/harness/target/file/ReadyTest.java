@@ -25,23 +25,21 @@ interface ReadyTest {
     SingleRequest.Request request =
         new SingleRequest.Request("GET", text.substring("GET ".length()), Map.of(), "");
     return node ->
-        Probe.ask(
-            () -> {
-              SingleRequest.Answer answer = HttpStoreClient.send(node, request);
-              if (!answer.isDone()) {
-                throw new IOException(text + ": " + HttpStoreClient.error(answer));
-              }
-              return true;
-            });
+        Probe.ask(() -> {
+          SingleRequest.Answer answer = HttpStoreClient.send(node, request);
+          if (!answer.isDone()) {
+            throw new IOException(text + ": " + HttpStoreClient.error(answer));
+          }
+          return true;
+        });
   }
 
   static CompletionStage<Boolean> accepts(HostPort node) {
-    return Probe.ask(
-        () -> {
-          try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(node.host(), node.port()), 1_000);
-            return true;
-          }
-        });
+    return Probe.ask(() -> {
+      try (Socket socket = new Socket()) {
+        socket.connect(new InetSocketAddress(node.host(), node.port()), 1_000);
+        return true;
+      }
+    });
   }
 }

@@ -41,28 +41,24 @@ record Variables(Map<String, String> environment) {
     }
     return EXACT
         .matcher(written)
-        .replaceAll(
-            found -> {
-              if (found.group().startsWith("$$")) {
-                boolean isSqlQuote = written.startsWith("$$", found.end());
-                return isSqlQuote ? "$0" : Matcher.quoteReplacement(found.group().substring(1));
-              }
-              return environment.containsKey(found.group(1)) || !found.group(2).isEmpty()
-                  ? Matcher.quoteReplacement(value(text, found))
-                  : "$0";
-            });
+        .replaceAll(found -> {
+          if (found.group().startsWith("$$")) {
+            boolean isSqlQuote = written.startsWith("$$", found.end());
+            return isSqlQuote ? "$0" : Matcher.quoteReplacement(found.group().substring(1));
+          }
+          return environment.containsKey(found.group(1)) || !found.group(2).isEmpty()
+              ? Matcher.quoteReplacement(value(text, found))
+              : "$0";
+        });
   }
 
   /** Escapes the values, so that none is taken for a placeholder. */
   private String template(Value text) {
     return VARIABLE
         .matcher(text.scalar())
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group(1) == null
-                        ? found.group()
-                        : value(text, found).replace("${", "$${")));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group(1) == null ? found.group() : value(text, found).replace("${", "$${")));
   }
 
   private String value(Value place, MatchResult found) {

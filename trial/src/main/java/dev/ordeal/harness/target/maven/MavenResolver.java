@@ -42,13 +42,9 @@ final class MavenResolver extends URLClassLoader {
   /** Returns the published versions in a range, such as {@code group:artifact:[1.0,2.0]}. */
   @SuppressWarnings("unchecked")
   static List<String> versions(String range) {
-    return ask(
-        resolution ->
-            (List<String>)
-                resolution
-                    .getClass()
-                    .getMethod("versions", String.class)
-                    .invoke(resolution, range));
+    return ask(resolution ->
+        (List<String>)
+            resolution.getClass().getMethod("versions", String.class).invoke(resolution, range));
   }
 
   private interface Question<T> {

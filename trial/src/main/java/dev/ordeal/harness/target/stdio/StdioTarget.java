@@ -229,9 +229,8 @@ public record StdioTarget(Settings settings) implements Target, MessageProgram {
       words.addAll(Arrays.asList(rest.split("\\s+", -1)));
     }
     // Each node runs in a directory of its own, where relative paths mean nothing.
-    words.replaceAll(
-        word ->
-            Files.isRegularFile(Path.of(word)) ? Path.of(word).toAbsolutePath().toString() : word);
+    words.replaceAll(word ->
+        Files.isRegularFile(Path.of(word)) ? Path.of(word).toAbsolutePath().toString() : word);
     return words;
   }
 

@@ -91,14 +91,12 @@ record ContainerRequest(JsonNode json) {
     host()
         .path("PortBindings")
         .properties()
-        .forEach(
-            each ->
-                asked.put(
-                    Integer.valueOf(each.getKey().replace("/tcp", "")), hostPort(each.getValue())));
+        .forEach(each ->
+            asked.put(
+                Integer.valueOf(each.getKey().replace("/tcp", "")), hostPort(each.getValue())));
     SortedMap<Integer, Integer> ports = new TreeMap<>();
-    asked.forEach(
-        (port, fixed) ->
-            ports.put(port, fixed.matches("0?") ? freePort.get() : Integer.valueOf(fixed)));
+    asked.forEach((port, fixed) ->
+        ports.put(port, fixed.matches("0?") ? freePort.get() : Integer.valueOf(fixed)));
     return ports;
   }
 
@@ -202,9 +200,8 @@ record ContainerRequest(JsonNode json) {
     host()
         .path("Tmpfs")
         .properties()
-        .forEach(
-            each ->
-                mounts.put(each.getKey(), new MountSource.InMemory(each.getValue().asText(""))));
+        .forEach(each ->
+            mounts.put(each.getKey(), new MountSource.InMemory(each.getValue().asText(""))));
     return mounts;
   }
 }

@@ -151,26 +151,24 @@ public final class TestContainer implements ContainerTarget {
     all.set("State", state());
     ObjectNode settings = all.putObject("NetworkSettings").put("IPAddress", node.address());
     ObjectNode ports = settings.putObject("Ports");
-    mappedPorts.forEach(
-        (port, mapped) ->
-            ports
-                .putArray(port + "/tcp")
-                .addObject()
-                .put("HostIp", "0.0.0.0")
-                .put("HostPort", mapped.toString()));
+    mappedPorts.forEach((port, mapped) ->
+        ports
+            .putArray(port + "/tcp")
+            .addObject()
+            .put("HostIp", "0.0.0.0")
+            .put("HostPort", mapped.toString()));
     ObjectNode networks = settings.putObject("Networks");
     network
         .names()
-        .forEach(
-            (each, aliases) ->
-                aliases.forEach(
-                    networks
-                            .putObject(each)
-                            .put("NetworkID", each)
-                            .put("IPAddress", node.address())
-                            .put("Gateway", node.gateway().getHostAddress())
-                            .putArray("Aliases")
-                        ::add));
+        .forEach((each, aliases) ->
+            aliases.forEach(
+                networks
+                        .putObject(each)
+                        .put("NetworkID", each)
+                        .put("IPAddress", node.address())
+                        .put("Gateway", node.gateway().getHostAddress())
+                        .putArray("Aliases")
+                    ::add));
     return all;
   }
 

@@ -45,10 +45,9 @@ public final class EngineConnection {
   /** Returns the frames of the code that has called Testcontainers. */
   public static List<String> ownFrames(StackTraceElement[] stack) {
     return TestFailure.shown(stack).stream()
-        .filter(
-            frame ->
-                Stream.of("org.testcontainers.", "com.github.dockerjava.", "org.rnorth.", "java.")
-                    .noneMatch(frame.getClassName()::startsWith))
+        .filter(frame ->
+            Stream.of("org.testcontainers.", "com.github.dockerjava.", "org.rnorth.", "java.")
+                .noneMatch(frame.getClassName()::startsWith))
         .map(TestFailure::words)
         .toList();
   }

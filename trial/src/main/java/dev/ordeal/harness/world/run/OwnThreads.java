@@ -38,11 +38,8 @@ record OwnThreads(TestMethod test, TestBed bed) {
     String own = test.organisation();
     return thread.frames.stream()
         .filter(GENERATED.asPredicate().negate())
-        .filter(
-            frame ->
-                own.isEmpty()
-                    ? Character.isUpperCase(frame.charAt(0))
-                    : frame.startsWith(own + "."))
+        .filter(frame ->
+            own.isEmpty() ? Character.isUpperCase(frame.charAt(0)) : frame.startsWith(own + "."))
         .findFirst();
   }
 
@@ -70,10 +67,9 @@ record OwnThreads(TestMethod test, TestBed bed) {
    */
   List<String> waits(String node, List<String> dependencies) {
     return of(node)
-        .flatMap(
-            each ->
-                waitOf(each, dependencies).stream()
-                    .map(words -> "%s \"%s\" %s".formatted(node, each.name, words)))
+        .flatMap(each ->
+            waitOf(each, dependencies).stream()
+                .map(words -> "%s \"%s\" %s".formatted(node, each.name, words)))
         // The JDK numbers pools for the whole JVM, so two runs of a seed would differ.
         .map(line -> line.replaceAll("(?i)(?<=pool-)\\d+", "*"))
         .limit(THREADS_MAX)
@@ -84,10 +80,9 @@ record OwnThreads(TestMethod test, TestBed bed) {
     Optional<String> line = ownLine(thread);
     Optional<String> awaited = thread.awaited.map(what -> "waits for " + what);
     if (line.isEmpty()) {
-      return awaited.filter(
-          what ->
-              what.contains("a lock")
-                  || dependencies.stream().anyMatch(each -> what.endsWith(" to " + each)));
+      return awaited.filter(what ->
+          what.contains("a lock")
+              || dependencies.stream().anyMatch(each -> what.endsWith(" to " + each)));
     }
     String call =
         thread

@@ -39,10 +39,11 @@ final class RequestText {
   private static final List<String> KAFKA_REQUESTS =
       List.of(
           """
-      Produce Fetch ListOffsets Metadata LeaderAndIsr StopReplica UpdateMetadata ControlledShutdown
-      OffsetCommit OffsetFetch FindCoordinator JoinGroup Heartbeat LeaveGroup SyncGroup DescribeGroups
-      ListGroups SaslHandshake ApiVersions CreateTopics DeleteTopics DeleteRecords InitProducerId
-      OffsetForLeaderEpoch AddPartitionsToTxn AddOffsetsToTxn EndTxn WriteTxnMarkers TxnOffsetCommit"""
+          Produce Fetch ListOffsets Metadata LeaderAndIsr StopReplica UpdateMetadata ControlledShutdown
+          OffsetCommit OffsetFetch FindCoordinator JoinGroup Heartbeat LeaveGroup SyncGroup DescribeGroups
+          ListGroups SaslHandshake ApiVersions CreateTopics DeleteTopics DeleteRecords InitProducerId
+          OffsetForLeaderEpoch AddPartitionsToTxn AddOffsetsToTxn EndTxn WriteTxnMarkers TxnOffsetCommit\
+          """
               .split("\\s", -1));
 
   private RequestText() {}
@@ -53,9 +54,8 @@ final class RequestText {
         sent.stream().map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1)).toList();
     return (requests.isEmpty() ? Optional.<String>empty() : decoded(requests))
         .map(text -> new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
-        .map(
-            text ->
-                Secrets.masked(Secrets.masked(text).replaceAll("[\\s\\p{Cntrl}]+", " ").strip()))
+        .map(text ->
+            Secrets.masked(Secrets.masked(text).replaceAll("[\\s\\p{Cntrl}]+", " ").strip()))
         .filter(text -> !text.isEmpty())
         .map(text -> text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "…" : text);
   }

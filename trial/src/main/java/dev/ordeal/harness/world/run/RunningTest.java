@@ -76,17 +76,16 @@ final class RunningTest implements SimulatedEngine.Run {
     stage.deployment().watch(this::hear);
     String classPath = trial.joinedClasses();
     EngineConnection.open(new SimulatedWorld(this));
-    bed.run(
-        classes -> {
-          System.setProperty("java.class.path", classPath);
-          Runnable ending =
-              trial
-                  .test()
-                  .run(classes, new SimulatedWorld(this))
-                  .map(this::ending)
-                  .orElse(() -> endUnlessCrashed(Completion.ok(List.of())));
-          execute(ending);
-        });
+    bed.run(classes -> {
+      System.setProperty("java.class.path", classPath);
+      Runnable ending =
+          trial
+              .test()
+              .run(classes, new SimulatedWorld(this))
+              .map(this::ending)
+              .orElse(() -> endUnlessCrashed(Completion.ok(List.of())));
+      execute(ending);
+    });
     stage.after(SUPERVISOR_NANOS, this::supervise);
     stage.after(
         stage.limitNanos(),
@@ -213,10 +212,9 @@ final class RunningTest implements SimulatedEngine.Run {
     TestContainer container =
         engine
             .find(containerId)
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "the container is not started: call service(container) after its start"));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "the container is not started: call service(container) after its start"));
     container.expectToServe();
     return roles.get(container.node().name());
   }
@@ -307,13 +305,12 @@ final class RunningTest implements SimulatedEngine.Run {
   void heal(Runnable then) {
     aimsAtAll = false;
     List<String> nodes = List.copyOf(roles.keySet());
-    incidents.heal(
-        () -> {
-          stage.faults().release(nodes, nodes, () -> {});
-          stage.faults().back(nodes, stage.deployment()::retransmit);
-          stage.record(new Operation("heal", null, null), Completion.ok(null));
-          awaitReady(nodes, then);
-        });
+    incidents.heal(() -> {
+      stage.faults().release(nodes, nodes, () -> {});
+      stage.faults().back(nodes, stage.deployment()::retransmit);
+      stage.record(new Operation("heal", null, null), Completion.ok(null));
+      awaitReady(nodes, then);
+    });
   }
 
   private void supervise() {
@@ -403,10 +400,9 @@ final class RunningTest implements SimulatedEngine.Run {
       over = true;
       bed.assertions()
           .reached()
-          .forEach(
-              (message, reached) ->
-                  stage.record(
-                      new Operation(TestOutcome.SOMETIMES, message, null), Completion.ok(reached)));
+          .forEach((message, reached) ->
+              stage.record(
+                  new Operation(TestOutcome.SOMETIMES, message, null), Completion.ok(reached)));
       stage.record(new Operation(TestOutcome.END, null, null), how);
       done.run();
     }

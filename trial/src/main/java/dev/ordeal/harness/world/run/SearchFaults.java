@@ -94,11 +94,10 @@ final class SearchFaults {
     if (line.trigger().orElse(null) instanceof Trigger.AtEvent at) {
       threads
           .line(at.node(), triggering.get(at.node()))
-          .ifPresent(
-              place -> {
-                places.add(at.node() + " was at " + place);
-                others.remove(at.node());
-              });
+          .ifPresent(place -> {
+            places.add(at.node() + " was at " + place);
+            others.remove(at.node());
+          });
     }
     others.forEach(node -> places.addAll(threads.lines(node)));
     if (places.isEmpty()) { // It hits a dependency, or a thread of a library.
@@ -124,9 +123,8 @@ final class SearchFaults {
     }
     return ScheduledFaults.victims(line.action()).stream()
         .flatMap(node -> bed.ports(node).unanswered().stream())
-        .flatMap(
-            log ->
-                request(log, log.client() + " waited for " + log.server() + " to answer").stream())
+        .flatMap(log ->
+            request(log, log.client() + " waited for " + log.server() + " to answer").stream())
         .distinct()
         .limit(REQUESTS_MAX)
         .toList();
@@ -174,11 +172,10 @@ final class SearchFaults {
         };
     Stream<Scheduled> kept =
         inherited.stream()
-            .filter(
-                line ->
-                    !Sends.isOfFirstStart(line)
-                        && harms.contains(TestFault.of(line))
-                        && nodes.containsAll(ScheduledFaults.victims(line.action())));
+            .filter(line ->
+                !Sends.isOfFirstStart(line)
+                    && harms.contains(TestFault.of(line))
+                    && nodes.containsAll(ScheduledFaults.victims(line.action())));
     allowed.open(Stream.concat(kept, drawn.stream()).toList());
   }
 

@@ -66,18 +66,16 @@ final class Sends {
   Optional<ProgramEvent> ofFirstStart(ProgramEvent event) {
     return event
         .peer()
-        .filter(
-            peer ->
-                !peer.equals(TestBed.HOST)
-                    && !serviceOfNode.apply(peer).equals(serviceOfNode.apply(event.host())))
-        .map(
-            peer ->
-                new ProgramEvent(
-                    event.host(),
-                    event.after(),
-                    event.kind(),
-                    event.subject() + STARTING,
-                    event.peer()));
+        .filter(peer ->
+            !peer.equals(TestBed.HOST)
+                && !serviceOfNode.apply(peer).equals(serviceOfNode.apply(event.host())))
+        .map(peer ->
+            new ProgramEvent(
+                event.host(),
+                event.after(),
+                event.kind(),
+                event.subject() + STARTING,
+                event.peer()));
   }
 
   static boolean isOfFirstStart(Trigger trigger) {

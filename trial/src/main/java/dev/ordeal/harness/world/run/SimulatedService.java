@@ -83,11 +83,10 @@ record SimulatedService(SimulatedWorld world, Role role, List<String> names) imp
   @Override
   public void restart() {
     kill();
-    world.await(
-        then -> {
-          world.test().logs().forget(names);
-          faults().goOn(names, () -> world.test().awaitReady(names, then));
-        });
+    world.await(then -> {
+      world.test().logs().forget(names);
+      faults().goOn(names, () -> world.test().awaitReady(names, then));
+    });
   }
 
   @Override
@@ -117,24 +116,22 @@ record SimulatedService(SimulatedWorld world, Role role, List<String> names) imp
 
   @Override
   public void moveClock(Duration by) {
-    world.await(
-        then -> {
-          names.forEach(
-              node -> world.test().stage().deployment().testBed().shiftClock(node, by.toNanos()));
-          faults().note("clock", names, "the time of day has moved by " + by.toMillis() + " ms");
-          then.run();
-        });
+    world.await(then -> {
+      names.forEach(
+          node -> world.test().stage().deployment().testBed().shiftClock(node, by.toNanos()));
+      faults().note("clock", names, "the time of day has moved by " + by.toMillis() + " ms");
+      then.run();
+    });
   }
 
   @Override
   public String awaitLog(String text) {
     RunningTest test = world.test();
     Optional<String> line =
-        world.ask(
-            answer -> {
-              test.logs().await(names, text, found -> answer.accept(Optional.of(found)));
-              test.stage().after(LOG_LIMIT.toNanos(), () -> answer.accept(Optional.empty()));
-            });
+        world.ask(answer -> {
+          test.logs().await(names, text, found -> answer.accept(Optional.of(found)));
+          test.stage().after(LOG_LIMIT.toNanos(), () -> answer.accept(Optional.empty()));
+        });
     if (line.isEmpty()) {
       test.logs().stopWaiting(names);
       throw new AssertionError(

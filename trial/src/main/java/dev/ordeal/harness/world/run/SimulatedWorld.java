@@ -20,14 +20,13 @@ record SimulatedWorld(RunningTest test) implements World {
   /** Lets the scheduler's thread do something, and waits for the answer that it gives. */
   <T> T ask(Consumer<Consumer<T>> task) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    test.execute(
-        () -> {
-          try {
-            task.accept(answer::complete);
-          } catch (RuntimeException e) {
-            answer.completeExceptionally(e);
-          }
-        });
+    test.execute(() -> {
+      try {
+        task.accept(answer::complete);
+      } catch (RuntimeException e) {
+        answer.completeExceptionally(e);
+      }
+    });
     try {
       return answer.join();
     } catch (CompletionException e) {
@@ -75,11 +74,10 @@ record SimulatedWorld(RunningTest test) implements World {
     List<TestFault> harms =
         Stream.of(faults.split(",", -1)).map(String::strip).map(TestFault::named).toList();
     List<List<String>> services = Stream.of(victims).map(SimulatedWorld::names).toList();
-    await(
-        then -> {
-          test.allowFaults(harms, services.isEmpty() ? test.aimAtAll() : services);
-          then.run();
-        });
+    await(then -> {
+      test.allowFaults(harms, services.isEmpty() ? test.aimAtAll() : services);
+      then.run();
+    });
   }
 
   private static List<String> names(Service service) {
@@ -88,11 +86,10 @@ record SimulatedWorld(RunningTest test) implements World {
 
   @Override
   public void excuseConnectionErrors() {
-    await(
-        then -> {
-          test.excuseConnectionErrors();
-          then.run();
-        });
+    await(then -> {
+      test.excuseConnectionErrors();
+      then.run();
+    });
   }
 
   @Override

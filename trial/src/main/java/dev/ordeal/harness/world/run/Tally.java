@@ -64,18 +64,16 @@ final class Tally {
     idle += idleLines.size();
     survived +=
         run.course().steps().stream()
-                .anyMatch(
-                    step ->
-                        !idleLines.contains(step.line())
-                            && !Sends.isOfFirstStart(TestFault.read(step.line())))
+                .anyMatch(step ->
+                    !idleLines.contains(step.line())
+                        && !Sends.isOfFirstStart(TestFault.read(step.line())))
             ? 1
             : 0;
     excuses |= !TestOutcome.completed(run.history(), TestOutcome.EXCUSE).isEmpty();
     run.course().steps().stream()
         .filter(step -> !idleLines.contains(step.line()))
-        .forEach(
-            step ->
-                faults.merge(TestFault.of(TestFault.read(step.line())).word(), 1, Integer::sum));
+        .forEach(step ->
+            faults.merge(TestFault.of(TestFault.read(step.line())).word(), 1, Integer::sum));
     for (Event event : TestOutcome.completed(run.history(), TestOutcome.SOMETIMES)) {
       reached.merge(
           event.operation().key(), (Boolean) event.operation().value(), Boolean::logicalOr);

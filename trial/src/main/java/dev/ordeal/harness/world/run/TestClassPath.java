@@ -47,9 +47,8 @@ final class TestClassPath {
   static List<String> of(TestMethod test, Path store) {
     List<Path> all = new ArrayList<>(Server.projectClassPath().files());
     if (!test.junitId().isEmpty()) {
-      OF_JUNIT.forEach(
-          name ->
-              find(name).ifPresent(type -> all.addAll(ClassPath.of().withClassesOf(type).files())));
+      OF_JUNIT.forEach(name ->
+          find(name).ifPresent(type -> all.addAll(ClassPath.of().withClassesOf(type).files())));
     }
     if (hasMockito5()) {
       all.add(mockitoSettings(store.resolve(MockHooks.SETTINGS)));

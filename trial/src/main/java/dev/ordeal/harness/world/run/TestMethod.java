@@ -218,11 +218,10 @@ public record TestMethod(
 
   private static List<Call> calls(List<Object> instances, String annotation) {
     return instances.stream()
-        .flatMap(
-            instance ->
-                methods(instance.getClass()).stream()
-                    .filter(each -> has(each, annotation))
-                    .map(each -> new Call(instance, each)))
+        .flatMap(instance ->
+            methods(instance.getClass()).stream()
+                .filter(each -> has(each, annotation))
+                .map(each -> new Call(instance, each)))
         .toList();
   }
 
@@ -244,10 +243,9 @@ public record TestMethod(
         Stream.of(type.getDeclaredMethods())
             .sorted(Comparator.comparing(Method::toString))
             .toList()) {
-      all.removeIf(
-          each ->
-              each.getName().equals(own.getName())
-                  && List.of(each.getParameterTypes()).equals(List.of(own.getParameterTypes())));
+      all.removeIf(each ->
+          each.getName().equals(own.getName())
+              && List.of(each.getParameterTypes()).equals(List.of(own.getParameterTypes())));
       all.add(own);
     }
     return all;

@@ -296,12 +296,11 @@ public final class TestSearch {
         .telling(storing)
         .until(any -> strategy.isEnough())
         .until(this::hasFailed)
-        .run(
-            any ->
-                heartbeat.setStatus(
-                    strategy.runs() == 0
-                        ? "still repeating the saved failure"
-                        : "in run %s of %s".formatted(strategy.runs(), request.seeds())));
+        .run(any ->
+            heartbeat.setStatus(
+                strategy.runs() == 0
+                    ? "still repeating the saved failure"
+                    : "in run %s of %s".formatted(strategy.runs(), request.seeds())));
   }
 
   /**
@@ -408,10 +407,9 @@ public final class TestSearch {
       return new Explainer(run, scenario, simulator)
           .explain(left).first().stream()
               .limit(1)
-              .map(
-                  each ->
-                      "First suspect in the logs: %s %.200s"
-                          .formatted(each.line().node(), each.line().text()))
+              .map(each ->
+                  "First suspect in the logs: %s %.200s"
+                      .formatted(each.line().node(), each.line().text()))
               .toList();
     } catch (TrialException e) {
       return List.of("Note: The report has no suspects: " + e.getMessage());

@@ -354,10 +354,9 @@ final class TestStrategy implements Strategy {
     }
     String unfinished =
         abandoned.stream()
-            .map(
-                each ->
-                    "\nSeed %s took longer than the budget and has no verdict; a thread may spin. To run it to its end: %s"
-                        .formatted(each.seed(), each.command(request)))
+            .map(each ->
+                "\nSeed %s took longer than the budget and has no verdict; a thread may spin. To run it to its end: %s"
+                    .formatted(each.seed(), each.command(request)))
             .collect(Collectors.joining());
     if (!abandoned.isEmpty()) {
       return new TestSearch.Outcome(

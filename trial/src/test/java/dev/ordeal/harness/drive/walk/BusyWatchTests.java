@@ -14,9 +14,8 @@ class BusyWatchTests {
 
     assertThat(
             LongStream.range(0, 1_800)
-                .anyMatch(
-                    second ->
-                        watch.isTooBusy(second * progress, second * 1_000_000_000L, second * cost)))
+                .anyMatch(second ->
+                    watch.isTooBusy(second * progress, second * 1_000_000_000L, second * cost)))
         .isEqualTo(ends);
   }
 }

@@ -26,11 +26,10 @@ class PossibleValuesTests {
           due.remove(random.nextInt(due.size())).run();
         } else if (random.nextBoolean()) {
           Predicate<Object> isOutdated = values.read("k");
-          due.add(
-              () -> {
-                Long seen = register.get();
-                due.add(() -> assertThat(isOutdated.test(seen)).isFalse());
-              });
+          due.add(() -> {
+            Long seen = register.get();
+            due.add(() -> assertThat(isOutdated.test(seen)).isFalse());
+          });
         } else {
           Long value = random.nextBoolean() ? null : step;
           Consumer<EventType> end =
@@ -40,11 +39,10 @@ class PossibleValuesTests {
             case 1 ->
                 due.addAll(List.of(() -> end.accept(EventType.INFO), () -> register.set(value)));
             default ->
-                due.add(
-                    () -> {
-                      register.set(value);
-                      due.add(() -> end.accept(EventType.OK));
-                    });
+                due.add(() -> {
+                  register.set(value);
+                  due.add(() -> end.accept(EventType.OK));
+                });
           }
         }
       }

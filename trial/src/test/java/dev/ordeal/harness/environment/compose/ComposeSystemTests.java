@@ -59,16 +59,16 @@ class ComposeSystemTests {
       quoteCharacter = '"',
       textBlock =
           """
-      'devices': ['/dev/kvm']                    | 'devices'
-      'a_later_key': 1                           | 'a_later_key'
-      'network_mode': 'host'                     | 'network_mode: host'
-      'platform': 'linux/arm64'                  | 'platform: linux/arm64'
-      'healthcheck': {'later': 1}                | 'healthcheck.later'
-      'volumes': ['/proc:/host:rw']              | /proc
-      'volumes': ['ram:/data:rw'], 'scale': 2    | shared
-      'volumes': ['nfs:/data:rw']                | 'device'
-      'networks': {'a': {'ipv6_address': '::2'}} | 'networks.a.ipv6_address'
-      """)
+          'devices': ['/dev/kvm']                    | 'devices'
+          'a_later_key': 1                           | 'a_later_key'
+          'network_mode': 'host'                     | 'network_mode: host'
+          'platform': 'linux/arm64'                  | 'platform: linux/arm64'
+          'healthcheck': {'later': 1}                | 'healthcheck.later'
+          'volumes': ['/proc:/host:rw']              | /proc
+          'volumes': ['ram:/data:rw'], 'scale': 2    | shared
+          'volumes': ['nfs:/data:rw']                | 'device'
+          'networks': {'a': {'ipv6_address': '::2'}} | 'networks.a.ipv6_address'
+          """)
   void what_cannot_be_simulated_is_refused_by_name(String keys, String name) throws IOException {
     JsonNode config = config(keys);
 
@@ -87,16 +87,16 @@ class ComposeSystemTests {
       quoteCharacter = '"',
       textBlock =
           """
-      'mem_limit': '1g'                         | (mem_limit)
-      'ulimits': {'nofile': 9, 'nproc': 9}      | (ulimits.nproc)
-      'extra_hosts': ['h=host-gateway']         | host-gateway
-      'extra_hosts': {'h': 'host-gateway'}      | host-gateway
-      'volumes': ['/var/run/docker.sock:/d:rw'] | refuses every connection
-      'volumes': ['mine:/data:rw']              | (volumes.mine.external)
-      'volumes': ['v:/data:nocopy']             | nocopy
-      'tmpfs': '/a:size=1m'                     | (the mount at /a)
-      'networks': {'a': null, 'b': null}        | (several networks)
-      """)
+          'mem_limit': '1g'                         | (mem_limit)
+          'ulimits': {'nofile': 9, 'nproc': 9}      | (ulimits.nproc)
+          'extra_hosts': ['h=host-gateway']         | host-gateway
+          'extra_hosts': {'h': 'host-gateway'}      | host-gateway
+          'volumes': ['/var/run/docker.sock:/d:rw'] | refuses every connection
+          'volumes': ['mine:/data:rw']              | (volumes.mine.external)
+          'volumes': ['v:/data:nocopy']             | nocopy
+          'tmpfs': '/a:size=1m'                     | (the mount at /a)
+          'networks': {'a': null, 'b': null}        | (several networks)
+          """)
   void a_difference_from_docker_is_a_note(String keys, String words) throws IOException {
     assertThat(ComposeKeys.check(config(keys))).singleElement().asString().contains(words);
   }
@@ -143,9 +143,9 @@ class ComposeSystemTests {
         .isEqualTo(
             mounts(
                 """
-        [{'type': 'volume', 'source': 'v', 'target': '/data'}, {'type': 'volume', 'target': '/b'},
-         {'type': 'bind', 'source': '/home/a', 'target': '/a', 'read_only': true}]
-        """));
+                [{'type': 'volume', 'source': 'v', 'target': '/data'}, {'type': 'volume', 'target': '/b'},
+                 {'type': 'bind', 'source': '/home/a', 'target': '/a', 'read_only': true}]
+                """));
   }
 
   private static Map<String, MountSource> mounts(String volumes) throws IOException {
@@ -159,21 +159,19 @@ class ComposeSystemTests {
     String letters = "ab '\"\\$#\n";
     for (int round = 0; round < 500; round++) {
       List<String> words =
-          Stream.generate(
-                  () ->
-                      random
-                          .ints(random.nextInt(5), 0, letters.length())
-                          .mapToObj(at -> letters.substring(at, at + 1))
-                          .collect(Collectors.joining()))
+          Stream.generate(() ->
+                  random
+                      .ints(random.nextInt(5), 0, letters.length())
+                      .mapToObj(at -> letters.substring(at, at + 1))
+                      .collect(Collectors.joining()))
               .limit(3)
               .toList();
       String line =
           words.stream()
-              .map(
-                  word ->
-                      random.nextBoolean()
-                          ? "'" + word.replace("'", "'\\''") + "'"
-                          : '"' + word.replaceAll("[\"\\\\]", "\\\\$0") + '"')
+              .map(word ->
+                  random.nextBoolean()
+                      ? "'" + word.replace("'", "'\\''") + "'"
+                      : '"' + word.replaceAll("[\"\\\\]", "\\\\$0") + '"')
               .collect(Collectors.joining(" \n"));
 
       assertThat(ComposeValues.command(JsonNodeFactory.instance.textNode(line))).contains(words);

@@ -549,10 +549,9 @@ class DockerEnvironmentTests {
 
   @Test
   void a_second_trial_of_the_same_name_is_refused() {
-    assertThatThrownBy(
-            () ->
-                new DockerEnvironment()
-                    .launch(new BeaconTarget(), new ClusterPlan(NAME, List.of("n1"))))
+    assertThatThrownBy(() ->
+            new DockerEnvironment()
+                .launch(new BeaconTarget(), new ClusterPlan(NAME, List.of("n1"))))
         .isInstanceOf(EnvironmentException.class)
         .hasMessageContaining(NAME);
     assertThat(ready()).isTrue();

@@ -29,10 +29,9 @@ class LostEngineTests {
 
   /** Whatever is asked of it fails as docker-java fails then. */
   private static final DockerClient LOST =
-      engine(
-          () -> {
-            throw new RuntimeException(new SocketException("No such file or directory"));
-          });
+      engine(() -> {
+        throw new RuntimeException(new SocketException("No such file or directory"));
+      });
 
   private static DockerClient engine(Callable<?> whateverIsAsked) {
     return (DockerClient)

@@ -120,8 +120,8 @@ public final class TestTar {
 
   private static byte[] config(String architecture, byte[]... layers) throws IOException {
     return """
-        {"os": "linux", "architecture": "%s", "config": {"Cmd": ["serve"]}, "rootfs": {"diff_ids": %s}}
-        """
+    {"os": "linux", "architecture": "%s", "config": {"Cmd": ["serve"]}, "rootfs": {"diff_ids": %s}}
+    """
         .formatted(
             architecture, Json.JSON.writeValueAsString(Stream.of(layers).map(Digests::of).toList()))
         .getBytes(UTF_8);

@@ -61,18 +61,16 @@ class CutObserverTests {
   private static ServerSocket answering(InetSocketAddress address) throws IOException {
     ServerSocket server = new ServerSocket();
     server.bind(address);
-    daemon(
-        () -> {
-          while (true) {
-            Socket socket = server.accept();
-            daemon(
-                () -> {
-                  try (socket) {
-                    socket.getInputStream().readAllBytes();
-                  }
-                });
+    daemon(() -> {
+      while (true) {
+        Socket socket = server.accept();
+        daemon(() -> {
+          try (socket) {
+            socket.getInputStream().readAllBytes();
           }
         });
+      }
+    });
     return server;
   }
 
@@ -82,14 +80,13 @@ class CutObserverTests {
 
   private static void daemon(Work work) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-              } catch (Exception e) {
-                // Closed.
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+          } catch (Exception e) {
+            // Closed.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }
@@ -103,13 +100,12 @@ class CutObserverTests {
     Socket chatter = new Socket();
     chatter.connect(block.dial("n1", "n2", PEER));
     open.add(chatter);
-    daemon(
-        () -> {
-          while (true) {
-            chatter.getOutputStream().write(1);
-            Thread.sleep(5);
-          }
-        });
+    daemon(() -> {
+      while (true) {
+        chatter.getOutputStream().write(1);
+        Thread.sleep(5);
+      }
+    });
     Observation busy = observer.observeCut(List.of(THERE)).get(0);
     assertThat(busy.status()).isEqualTo(Status.REFUSED);
     assertThat(busy.words()).matches("[1-9][0-9]* bytes in 300 ms, .*");

@@ -81,12 +81,11 @@ final class TinyNode {
   private void accept(ServerSocket server, Talk talk) throws Exception {
     while (true) {
       Socket socket = server.accept();
-      thread(
-          () -> {
-            try (socket) {
-              talk.with(socket);
-            }
-          });
+      thread(() -> {
+        try (socket) {
+          talk.with(socket);
+        }
+      });
     }
   }
 

@@ -15,13 +15,12 @@ final class ClientLoad implements AutoCloseable {
   private volatile boolean closed;
 
   ClientLoad(Map<String, HostPort> nodes) {
-    nodes.forEach(
-        (node, address) -> {
-          Thread thread = new Thread(() -> write(node, address), "load-" + node);
-          thread.setDaemon(true);
-          thread.start();
-          threads.add(thread);
-        });
+    nodes.forEach((node, address) -> {
+      Thread thread = new Thread(() -> write(node, address), "load-" + node);
+      thread.setDaemon(true);
+      thread.start();
+      threads.add(thread);
+    });
   }
 
   private void write(String node, HostPort address) {

@@ -41,21 +41,19 @@ final class CutObserver extends LinkObserver {
                 .filter(each -> !isCut(each.getKey().from(), each.getKey().to()))
                 .allMatch(each -> each.getValue().arrived() > 0));
     Map<Link, Beats> beats = beatsSince(since);
-    return nodes.each(
-        node -> {
-          Map<String, Boolean> heard = heard(node, beats);
-          if (heard.isEmpty()) {
-            return new Effect(Amount.UNKNOWN, "its links were silent before");
-          }
-          boolean anySilent =
-              heard.entrySet().stream()
-                  .anyMatch(each -> !each.getValue() && isCut(each.getKey(), node));
-          boolean asIntended =
-              heard.entrySet().stream()
-                  .allMatch(each -> each.getValue() != isCut(each.getKey(), node));
-          Amount amount = asIntended ? Amount.ALL : anySilent ? Amount.SOME : Amount.NONE;
-          return new Effect(amount, words(heard));
-        });
+    return nodes.each(node -> {
+      Map<String, Boolean> heard = heard(node, beats);
+      if (heard.isEmpty()) {
+        return new Effect(Amount.UNKNOWN, "its links were silent before");
+      }
+      boolean anySilent =
+          heard.entrySet().stream()
+              .anyMatch(each -> !each.getValue() && isCut(each.getKey(), node));
+      boolean asIntended =
+          heard.entrySet().stream().allMatch(each -> each.getValue() != isCut(each.getKey(), node));
+      Amount amount = asIntended ? Amount.ALL : anySilent ? Amount.SOME : Amount.NONE;
+      return new Effect(amount, words(heard));
+    });
   }
 
   @Override
@@ -65,11 +63,10 @@ final class CutObserver extends LinkObserver {
         PATIENCE_SECONDS,
         () -> beatsSince(since).values().stream().allMatch(each -> each.arrived() > 0));
     Map<Link, Beats> beats = beatsSince(since);
-    return nodes.each(
-        node -> {
-          Map<String, Boolean> heard = heard(node, beats);
-          return Effect.of(heard.values().stream().map(is -> !is).toList(), words(heard));
-        });
+    return nodes.each(node -> {
+      Map<String, Boolean> heard = heard(node, beats);
+      return Effect.of(heard.values().stream().map(is -> !is).toList(), words(heard));
+    });
   }
 
   /** Returns for each sender whether the node hears it. */

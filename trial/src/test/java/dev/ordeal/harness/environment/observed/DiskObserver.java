@@ -31,12 +31,11 @@ final class DiskObserver implements Observer {
   public void before() {
     nodes
         .each(node -> nodes.ask(node, ObserverTarget.FILES, "TAKE"))
-        .forEach(
-            (node, answer) -> {
-              if (!answer.text().startsWith("ok")) {
-                ill.add(node);
-              }
-            });
+        .forEach((node, answer) -> {
+          if (!answer.text().startsWith("ok")) {
+            ill.add(node);
+          }
+        });
   }
 
   @Override
@@ -51,15 +50,14 @@ final class DiskObserver implements Observer {
 
   /** A busy machine has slow disks too, so a disk that should be well is tried again. */
   private Map<String, Effect> await(Predicate<String> isIll) {
-    return nodes.each(
-        node -> {
-          if (ill.contains(node)) {
-            return new Effect(Effect.Amount.UNKNOWN, "took no file before");
-          }
-          return isIll.test(node)
-              ? look(node)
-              : Nodes.last(PATIENCE_SECONDS, () -> look(node), Effect::isNone);
-        });
+    return nodes.each(node -> {
+      if (ill.contains(node)) {
+        return new Effect(Effect.Amount.UNKNOWN, "took no file before");
+      }
+      return isIll.test(node)
+          ? look(node)
+          : Nodes.last(PATIENCE_SECONDS, () -> look(node), Effect::isNone);
+    });
   }
 
   private Effect look(String node) {

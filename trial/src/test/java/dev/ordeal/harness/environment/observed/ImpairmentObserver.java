@@ -64,10 +64,9 @@ final class ImpairmentObserver extends LinkObserver {
         PATIENCE_SECONDS,
         () ->
             beatsSince(since).entrySet().stream()
-                .allMatch(
-                    each ->
-                        each.getValue().all() >= enough()
-                            && (concerns(each.getKey()) || !isAffected(each.getValue()))));
+                .allMatch(each ->
+                    each.getValue().all() >= enough()
+                        && (concerns(each.getKey()) || !isAffected(each.getValue()))));
     Map<Link, Beats> beats = beatsSince(since);
     return effects(beats, true);
   }
@@ -105,13 +104,11 @@ final class ImpairmentObserver extends LinkObserver {
               : Effect.of(parts, own.toString()));
     }
     if (inForce) {
-      beats.forEach(
-          (link, seen) -> {
-            if (!concerns(link) && isAffected(seen)) {
-              effects.put(
-                  link.to(), new Effect(Effect.Amount.SOME, link + " is affected: " + seen));
-            }
-          });
+      beats.forEach((link, seen) -> {
+        if (!concerns(link) && isAffected(seen)) {
+          effects.put(link.to(), new Effect(Effect.Amount.SOME, link + " is affected: " + seen));
+        }
+      });
     }
     return effects;
   }

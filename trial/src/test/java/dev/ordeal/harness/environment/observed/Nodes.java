@@ -83,12 +83,11 @@ record Nodes(List<String> names, Map<String, ClientView> views, Map<String, Long
   /** Asks all nodes at the same time. */
   <T> Map<String, T> each(Function<String, T> question) {
     Map<String, CompletableFuture<T>> asked = new LinkedHashMap<>();
-    names.forEach(
-        node ->
-            asked.put(
-                node,
-                CompletableFuture.supplyAsync(
-                    () -> question.apply(node), task -> new Thread(task).start())));
+    names.forEach(node ->
+        asked.put(
+            node,
+            CompletableFuture.supplyAsync(
+                () -> question.apply(node), task -> new Thread(task).start())));
     Map<String, T> answers = new LinkedHashMap<>();
     asked.forEach((node, answer) -> answers.put(node, answer.join()));
     return answers;
@@ -107,29 +106,28 @@ record Nodes(List<String> names, Map<String, ClientView> views, Map<String, Long
             .map(node -> " " + node + " " + (micros + microsAheadOf(node)))
             .collect(Collectors.joining());
     each(node -> ask(node, ObserverTarget.LINKS, "SEEN" + since))
-        .forEach(
-            (node, answer) -> {
-              for (String peer : names) {
-                if (!peer.equals(node)) {
-                  beats.put(new Link(peer, node), new Beats(0, 0, 0, -1));
-                }
-              }
-              if (answer.isGiven()) {
-                for (String line : answer.text().lines().toList()) {
-                  String[] words = line.split(" ", -1);
-                  int arrived = Integer.parseInt(words[1]);
-                  long travelled =
-                      Long.parseLong(words[4]) + microsAheadOf(words[0]) - microsAheadOf(node);
-                  beats.put(
-                      new Link(words[0], node),
-                      new Beats(
-                          arrived,
-                          Integer.parseInt(words[2]),
-                          Integer.parseInt(words[3]),
-                          arrived == 0 ? -1 : Math.max(0, travelled)));
-                }
-              }
-            });
+        .forEach((node, answer) -> {
+          for (String peer : names) {
+            if (!peer.equals(node)) {
+              beats.put(new Link(peer, node), new Beats(0, 0, 0, -1));
+            }
+          }
+          if (answer.isGiven()) {
+            for (String line : answer.text().lines().toList()) {
+              String[] words = line.split(" ", -1);
+              int arrived = Integer.parseInt(words[1]);
+              long travelled =
+                  Long.parseLong(words[4]) + microsAheadOf(words[0]) - microsAheadOf(node);
+              beats.put(
+                  new Link(words[0], node),
+                  new Beats(
+                      arrived,
+                      Integer.parseInt(words[2]),
+                      Integer.parseInt(words[3]),
+                      arrived == 0 ? -1 : Math.max(0, travelled)));
+            }
+          }
+        });
     return beats;
   }
 

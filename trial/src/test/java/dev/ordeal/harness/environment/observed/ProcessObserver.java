@@ -64,68 +64,65 @@ final class ProcessObserver implements Observer {
   @Override
   public Map<String, Effect> during() {
     nodes.names().forEach(node -> acknowledged.put(node, load.acknowledged(node)));
-    return nodes.each(
-        node -> {
-          List<Boolean> parts = new ArrayList<>();
-          StringBuilder words = new StringBuilder();
-          if (answering(node).isEmpty()) {
-            return HIDDEN;
-          }
-          for (String program : answering(node)) {
-            Answer answer = nodes.ask(node, program, "WHO");
-            if (victims.contains(node) && programs.contains(program)) {
-              parts.add(
-                  switch (fault) {
-                    case "pause" -> answer.kind() == Answer.Kind.NONE; // Its port stays open.
-                    case "program" -> !answer.isGiven(); // A proxy may still accept connections.
-                    default -> answer.isRefused();
-                  });
-            } else if (!answer.text().equals(earlier.get(node + program))) {
-              parts.addAll(List.of(true, false)); // A fault where there should be none.
-            }
-            words.append(program).append(": ").append(answer).append("; ");
-          }
-          return Effect.of(parts, words.toString());
-        });
+    return nodes.each(node -> {
+      List<Boolean> parts = new ArrayList<>();
+      StringBuilder words = new StringBuilder();
+      if (answering(node).isEmpty()) {
+        return HIDDEN;
+      }
+      for (String program : answering(node)) {
+        Answer answer = nodes.ask(node, program, "WHO");
+        if (victims.contains(node) && programs.contains(program)) {
+          parts.add(
+              switch (fault) {
+                case "pause" -> answer.kind() == Answer.Kind.NONE; // Its port stays open.
+                case "program" -> !answer.isGiven(); // A proxy may still accept connections.
+                default -> answer.isRefused();
+              });
+        } else if (!answer.text().equals(earlier.get(node + program))) {
+          parts.addAll(List.of(true, false)); // A fault where there should be none.
+        }
+        words.append(program).append(": ").append(answer).append("; ");
+      }
+      return Effect.of(parts, words.toString());
+    });
   }
 
   @Override
   public Map<String, Effect> after() {
-    return nodes.each(
-        node -> {
-          if (answering(node).isEmpty()) {
-            return HIDDEN;
-          }
-          List<String> left = new ArrayList<>();
-          for (String program : answering(node)) {
-            Answer answer =
-                Nodes.last(
-                    PATIENCE_SECONDS, () -> nodes.ask(node, program, "WHO"), Answer::isGiven);
-            boolean shouldChange =
-                victims.contains(node) && programs.contains(program) && !fault.equals("pause");
-            boolean isSame = answer.text().equals(earlier.get(node + program));
-            if (!answer.isGiven() || isSame == shouldChange) {
-              left.add(program + " was " + earlier.get(node + program) + ", is " + answer);
-            }
-          }
-          if (!writing.contains(node)) {
-            return left(left);
-          }
-          boolean isVictim = victims.contains(node);
-          boolean isWiped = isVictim && fault.equals("wipe");
-          boolean losesUnforced = isWiped || (isVictim && fault.equals("power"));
-          expect(left, node, "HAS " + acknowledged.get(node), isWiped ? "no" : "yes");
-          expect(left, node, "LEFT " + mark, losesUnforced ? "gone" : "ok");
-          if (isWiped) {
-            expect(left, node, "FOUND", "0");
-          }
-          boolean asked = isVictim && List.of("shutdown", "rolling", "upgrade").contains(fault);
-          expect(left, node, "ENDED", asked ? "yes" : "no");
-          if (isVictim && fault.equals("upgrade")) {
-            expect(left, node, "VERSION", "2");
-          }
-          return left(left);
-        });
+    return nodes.each(node -> {
+      if (answering(node).isEmpty()) {
+        return HIDDEN;
+      }
+      List<String> left = new ArrayList<>();
+      for (String program : answering(node)) {
+        Answer answer =
+            Nodes.last(PATIENCE_SECONDS, () -> nodes.ask(node, program, "WHO"), Answer::isGiven);
+        boolean shouldChange =
+            victims.contains(node) && programs.contains(program) && !fault.equals("pause");
+        boolean isSame = answer.text().equals(earlier.get(node + program));
+        if (!answer.isGiven() || isSame == shouldChange) {
+          left.add(program + " was " + earlier.get(node + program) + ", is " + answer);
+        }
+      }
+      if (!writing.contains(node)) {
+        return left(left);
+      }
+      boolean isVictim = victims.contains(node);
+      boolean isWiped = isVictim && fault.equals("wipe");
+      boolean losesUnforced = isWiped || (isVictim && fault.equals("power"));
+      expect(left, node, "HAS " + acknowledged.get(node), isWiped ? "no" : "yes");
+      expect(left, node, "LEFT " + mark, losesUnforced ? "gone" : "ok");
+      if (isWiped) {
+        expect(left, node, "FOUND", "0");
+      }
+      boolean asked = isVictim && List.of("shutdown", "rolling", "upgrade").contains(fault);
+      expect(left, node, "ENDED", asked ? "yes" : "no");
+      if (isVictim && fault.equals("upgrade")) {
+        expect(left, node, "VERSION", "2");
+      }
+      return left(left);
+    });
   }
 
   private static Effect left(List<String> left) {

@@ -290,11 +290,10 @@ class RealClusterTests {
         Optional.of(node),
         Optional.empty(),
         Optional.of(() -> node.act("install", node.state)),
-        Optional.of(
-            () -> {
-              node.act("erase", node.state);
-              return 2;
-            }));
+        Optional.of(() -> {
+          node.act("erase", node.state);
+          return 2;
+        }));
   }
 
   private static ClientView view(ScriptedNode node) {

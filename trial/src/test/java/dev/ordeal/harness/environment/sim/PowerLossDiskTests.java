@@ -37,12 +37,11 @@ class PowerLossDiskTests {
       PowerLossDisk disk = disk(seed);
       byte[] forced = sectors(1 + seed % 5, 7);
       long done =
-          disk.carryOut(
-              () -> {
-                disk.append("log", forced);
-                disk.force("log");
-                disk.forceDirectory();
-              });
+          disk.carryOut(() -> {
+            disk.append("log", forced);
+            disk.force("log");
+            disk.forceDirectory();
+          });
       pass(done);
       disk.carryOut(() -> disk.append("log", sectors(3, 8)));
 
@@ -76,13 +75,12 @@ class PowerLossDiskTests {
   @Test
   void a_kill_amid_work_finds_what_comes_after_the_force_not_done() throws IOException {
     PowerLossDisk disk = disk(1);
-    disk.carryOut(
-        () -> {
-          disk.append("first", sectors(1, 1));
-          disk.force("first");
-          disk.forceDirectory();
-          disk.append("second", sectors(1, 2));
-        });
+    disk.carryOut(() -> {
+      disk.append("first", sectors(1, 1));
+      disk.force("first");
+      disk.forceDirectory();
+      disk.append("second", sectors(1, 2));
+    });
 
     assertThat(disk.list()).containsExactly("first", "second");
     disk.losePower();
@@ -97,12 +95,11 @@ class PowerLossDiskTests {
     for (int seed = 0; seed < RUNS; seed++) {
       PowerLossDisk disk = disk(seed);
       long done =
-          disk.carryOut(
-              () -> {
-                disk.append("old", sectors(1, 1));
-                disk.force("old");
-                disk.forceDirectory();
-              });
+          disk.carryOut(() -> {
+            disk.append("old", sectors(1, 1));
+            disk.force("old");
+            disk.forceDirectory();
+          });
       pass(done);
       disk.carryOut(() -> disk.delete("old"));
 
@@ -117,11 +114,10 @@ class PowerLossDiskTests {
   @Test
   void is_used_by_one_thread_at_a_time_and_only_within_work() throws IOException {
     PowerLossDisk disk = disk(1);
-    disk.carryOut(
-        () -> {
-          disk.append("log", sectors(1, 1));
-          disk.force("log");
-        });
+    disk.carryOut(() -> {
+      disk.append("log", sectors(1, 1));
+      disk.force("log");
+    });
 
     assertThatThrownBy(() -> disk.carryOut(() -> {})).isInstanceOf(IllegalStateException.class);
     assertThatThrownBy(() -> disk.append("log", sectors(1, 1)))
@@ -165,15 +161,14 @@ class PowerLossDiskTests {
       pass(disk.carryOut(() -> store(disk, sectors(1, 1))));
       disk.state().setFailing(true);
       pass(
-          disk.carryOut(
-              () -> {
-                disk.append("log", sectors(1, 2));
-                assertThatThrownBy(() -> disk.force("log"))
-                    .hasMessage("cannot force log: input/output error");
-                disk.force("log");
-                disk.append("log", sectors(1, 3));
-                disk.force("log");
-              }));
+          disk.carryOut(() -> {
+            disk.append("log", sectors(1, 2));
+            assertThatThrownBy(() -> disk.force("log"))
+                .hasMessage("cannot force log: input/output error");
+            disk.force("log");
+            disk.append("log", sectors(1, 3));
+            disk.force("log");
+          }));
       assertThat(disk.state().failures()).isEqualTo(1);
       assertThat(disk.read("log")[512]).as("as the process sees it").isEqualTo((byte) 2);
 

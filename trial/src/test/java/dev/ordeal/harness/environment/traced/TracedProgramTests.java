@@ -229,13 +229,13 @@ class TracedProgramTests implements NodeProgram.Listener {
   void a_wait_of_no_length_lets_other_threads_run(String wait) throws Exception {
     python(
         """
-    import ctypes, threading
-    futex = %s
-    c = ctypes.CDLL(None)
-    timer = threading.Timer(0.0001, print, ["done"])
-    timer.start()
-    while timer.is_alive(): %s
-    """
+        import ctypes, threading
+        futex = %s
+        c = ctypes.CDLL(None)
+        timer = threading.Timer(0.0001, print, ["done"])
+        timer.start()
+        while timer.is_alive(): %s
+        """
             .formatted(Sys.FUTEX.number(), wait));
 
     assertThat(lines).containsExactly("done");
@@ -246,12 +246,12 @@ class TracedProgramTests implements NodeProgram.Listener {
   void threads_and_children_are_found_in_proc_by_their_ids() throws Exception {
     python(
         """
-    import subprocess, threading, time
-    thread = threading.Thread(target=time.sleep, args=[9])
-    thread.start()
-    child = subprocess.Popen(["sleep", "9"])
-    print(*[open(f"/proc/{each}/comm").read().strip() for each in (f"self/task/{thread.native_id}", child.pid)])
-    """);
+        import subprocess, threading, time
+        thread = threading.Thread(target=time.sleep, args=[9])
+        thread.start()
+        child = subprocess.Popen(["sleep", "9"])
+        print(*[open(f"/proc/{each}/comm").read().strip() for each in (f"self/task/{thread.native_id}", child.pid)])
+        """);
 
     assertThat(lines).containsExactly("python3 sleep");
   }

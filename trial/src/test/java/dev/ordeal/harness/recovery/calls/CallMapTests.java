@@ -33,16 +33,12 @@ class CallMapTests {
   @Test
   void a_call_of_a_worker_is_not_counted_in_the_request_that_is_under_way() {
     CallMap map =
-        learned(
-            tests -> {
-              CallTaps.Observer request = tests.request("POST /jobs");
-              tests
-                  .call("web", ENCRYPTED)
-                  .call("worker", "delete from jobs")
-                  .call("web", ENCRYPTED);
-              request.answered(MadeUpCalls.http(202, ""));
-              return tests;
-            });
+        learned(tests -> {
+          CallTaps.Observer request = tests.request("POST /jobs");
+          tests.call("web", ENCRYPTED).call("worker", "delete from jobs").call("web", ENCRYPTED);
+          request.answered(MadeUpCalls.http(202, ""));
+          return tests;
+        });
 
     assertThat(words(map))
         .containsExactly(
@@ -70,19 +66,18 @@ class CallMapTests {
   @Test
   void a_caller_dies_between_two_writes_but_not_within_a_transaction_or_after_its_last_write() {
     CallMap map =
-        learned(
-            tests ->
-                tests.exchange(
-                    "POST /orders",
-                    201,
-                    "",
-                    "setnx",
-                    "begin",
-                    "insert into orders",
-                    "insert into items",
-                    "commit",
-                    "select 1",
-                    "del"));
+        learned(tests ->
+            tests.exchange(
+                "POST /orders",
+                201,
+                "",
+                "setnx",
+                "begin",
+                "insert into orders",
+                "insert into items",
+                "commit",
+                "select 1",
+                "del"));
 
     assertThat(CallOrder.of(map))
         .filteredOn(step -> step.way() == CallFault.KILL_CALLER)
@@ -93,10 +88,9 @@ class CallMapTests {
   @Test
   void only_a_call_in_plain_http_gets_an_error_answer() {
     CallMap map =
-        learned(
-            tests ->
-                tests.exchange(
-                    "GET /a", 200, "", ENCRYPTED, "PRI * HTTP/2.0", "get", "GET /keys HTTP/1.1"));
+        learned(tests ->
+            tests.exchange(
+                "GET /a", 200, "", ENCRYPTED, "PRI * HTTP/2.0", "get", "GET /keys HTTP/1.1"));
 
     assertThat(CallOrder.of(map))
         .filteredOn(step -> step.way().isErrorAnswer())
@@ -109,14 +103,13 @@ class CallMapTests {
       of_the_calls_after_a_start_only_those_are_broken_that_fetch_something_and_never_come_again() {
     RecordedRun steady = run(tests -> tests.exchange("GET /a", 200, "", "select * from notes"));
     RecordedRun start =
-        run(
-            tests ->
-                tests
-                    .call("web", "create table notes")
-                    .call("web", ENCRYPTED)
-                    .call("web", "select * from settings")
-                    .call("web", "select * from settings")
-                    .exchange("GET /a", 200, "", "GET /keys HTTP/1.1", "select * from notes"));
+        run(tests ->
+            tests
+                .call("web", "create table notes")
+                .call("web", ENCRYPTED)
+                .call("web", "select * from settings")
+                .call("web", "select * from settings")
+                .exchange("GET /a", 200, "", "GET /keys HTTP/1.1", "select * from notes"));
 
     assertThat(CallOrder.ofStart(CallMap.madeOnce("web", start, List.of(steady))))
         .extracting(step -> step.way().word() + " " + step.call().name())
@@ -177,12 +170,11 @@ class CallMapTests {
   void new_names_come_before_repeats_commits_first_and_each_line_reads_back() {
     List<WalkStep.BreakCall> order =
         CallOrder.of(
-            learned(
-                tests ->
-                    tests
-                        .exchange("GET /a", 200, "", "select * from a", "select * from a")
-                        .exchange("POST /a", 200, "", "insert into a", "insert into a", "commit")
-                        .exchange("POST /a", 200, "", "select * from b", "commit")));
+            learned(tests ->
+                tests
+                    .exchange("GET /a", 200, "", "select * from a", "select * from a")
+                    .exchange("POST /a", 200, "", "insert into a", "insert into a", "commit")
+                    .exchange("POST /a", 200, "", "select * from b", "commit")));
 
     assertThat(order)
         .filteredOn(step -> step.way() == CallFault.DROP_CALL)

@@ -115,18 +115,17 @@ class HarmRuleTests {
 
   private static Resender sender() {
     Resender sender =
-        new Resender(
-            services ->
-                new RequestSender() {
-                  @Override
-                  public Optional<Sent> send(
-                      String service, int port, byte[] request, CallTaps.Observer observer) {
-                    return Optional.of(() -> {});
-                  }
+        new Resender(services ->
+            new RequestSender() {
+              @Override
+              public Optional<Sent> send(
+                  String service, int port, byte[] request, CallTaps.Observer observer) {
+                return Optional.of(() -> {});
+              }
 
-                  @Override
-                  public void close() {}
-                });
+              @Override
+              public void close() {}
+            });
     sender.setMode(TrafficMode.REQUESTS);
     return sender;
   }

@@ -35,9 +35,8 @@ class TablePlannerTests {
   private static RecoveryTrials table(int services) {
     List<Service> all =
         IntStream.range(0, services)
-            .mapToObj(
-                i ->
-                    new Service("s" + i, List.of("n" + i), false, true, false, List.of(), Set.of()))
+            .mapToObj(i ->
+                new Service("s" + i, List.of("n" + i), false, true, false, List.of(), Set.of()))
             .toList();
     return new RecoveryTrials(
         all,
@@ -166,16 +165,14 @@ class TablePlannerTests {
     RecoveryTrials table = table(2);
     List<Cell> cells =
         Stream.of(2, 20, 100, 300, 3_000)
-            .flatMap(
-                call ->
-                    table.services().stream()
-                        .map(
-                            each ->
-                                new Cell(
-                                    each,
-                                    ServiceFault.FIRST_START,
-                                    OptionalInt.of(call),
-                                    Optional.empty())))
+            .flatMap(call ->
+                table.services().stream()
+                    .map(each ->
+                        new Cell(
+                            each,
+                            ServiceFault.FIRST_START,
+                            OptionalInt.of(call),
+                            Optional.empty())))
             .toList();
     planner.plan(table, cells);
     List<String> tried = new ArrayList<>();

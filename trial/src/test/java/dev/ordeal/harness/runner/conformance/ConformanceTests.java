@@ -55,12 +55,11 @@ class ConformanceTests {
         .contains("OutOfMemoryError");
     assertThat(real.keySet()).isEqualTo(first.keySet()).containsAll(listed());
     Map<String, String> differences = new TreeMap<>();
-    real.forEach(
-        (name, value) -> {
-          if (!value.equals(first.get(name))) {
-            differences.put(name, "real " + value + ", simulated " + first.get(name));
-          }
-        });
+    real.forEach((name, value) -> {
+      if (!value.equals(first.get(name))) {
+        differences.put(name, "real " + value + ", simulated " + first.get(name));
+      }
+    });
     assertThat(differences).containsOnlyKeys(listed());
     assertThat(result.run().path().resolve("trial.json")).content(UTF_8).contains("\"2026-01-01\"");
     assertThat(result.remarks()).anyMatch(remark -> remark.contains("its machine cannot run: ls"));

@@ -64,11 +64,10 @@ public final class FactsTarget implements Target {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(
-        () -> {
-          new TextConnection(view.address("client")).close();
-          return true;
-        });
+    return Probe.ask(() -> {
+      new TextConnection(view.address("client")).close();
+      return true;
+    });
   }
 
   @Override

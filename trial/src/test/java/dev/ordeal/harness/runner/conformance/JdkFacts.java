@@ -94,10 +94,9 @@ final class JdkFacts {
     fact(
         "serial filter",
         () ->
-            thrown(
-                () ->
-                    ObjectInputFilter.Config.setSerialFilter(
-                        info -> ObjectInputFilter.Status.UNDECIDED)));
+            thrown(() ->
+                ObjectInputFilter.Config.setSerialFilter(
+                    info -> ObjectInputFilter.Status.UNDECIDED)));
     fact("cookies", CookieHandler::getDefault);
     CookieHandler.setDefault(new CookieManager());
     fact("handler of exceptions", () -> Thread.getDefaultUncaughtExceptionHandler() != null);

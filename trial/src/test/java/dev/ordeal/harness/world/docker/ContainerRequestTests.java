@@ -28,12 +28,12 @@ class ContainerRequestTests {
       delimiter = '|',
       textBlock =
           """
-      "Privileged": true | The setting Privileged
-      "Devices": [{}] | The setting Devices
-      "Binds": ["/proc:/host:rw"] | The mount /proc
-      "NetworkMode": "host" | The setting NetworkMode: host
-      "PortBindings": {"53/udp": []} | The mapped port 53/udp
-      """)
+          "Privileged": true | The setting Privileged
+          "Devices": [{}] | The setting Devices
+          "Binds": ["/proc:/host:rw"] | The mount /proc
+          "NetworkMode": "host" | The setting NetworkMode: host
+          "PortBindings": {"53/udp": []} | The mapped port 53/udp
+          """)
   void names_what_cannot_be_simulated(String settings, String name) {
     assertThatThrownBy(() -> check(settings))
         .hasMessageStartingWith(name + " of the container db cannot be simulated");

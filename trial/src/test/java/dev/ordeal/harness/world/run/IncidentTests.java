@@ -105,10 +105,9 @@ class IncidentTests {
   void later_runs_have_more_faults_of_fewer_kinds() {
     List<List<Scheduled>> runs =
         IntStream.range(0, 100)
-            .mapToObj(
-                seed ->
-                    new IncidentDraw(seed, 50, sends, MOMENTS, List.of())
-                        .of(FAULTS, List.of(List.of("shop1", "shop2"))))
+            .mapToObj(seed ->
+                new IncidentDraw(seed, 50, sends, MOMENTS, List.of())
+                    .of(FAULTS, List.of(List.of("shop1", "shop2"))))
             .toList();
 
     assertThat(runs)

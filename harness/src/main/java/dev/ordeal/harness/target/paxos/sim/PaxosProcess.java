@@ -170,15 +170,14 @@ final class PaxosProcess implements SimulatedNode {
         wal.incarnation(), wal.isNew(), host.nodes().size(), settings.replicas(), skipped, records);
     SplittableRandom random = host.random().split();
     core =
-        reporter.run(
-            () ->
-                new NodeCore(
-                    settings,
-                    policies.rules(),
-                    policies.placement(),
-                    records,
-                    random,
-                    host.nanoTime()));
+        reporter.run(() ->
+            new NodeCore(
+                settings,
+                policies.rules(),
+                policies.placement(),
+                records,
+                random,
+                host.nanoTime()));
     reporter.placed(settings, core.ring(), policies.placement(), wal.isNew());
     reporter.observer().stepped(core.stepped());
     reporter.report();
@@ -334,9 +333,8 @@ final class PaxosProcess implements SimulatedNode {
     writing = true;
     long upTo = toWrite.getLast().ticket();
     List<byte[]> records = new ArrayList<>();
-    toWrite.forEach(
-        each ->
-            each.records().forEach(r -> records.add(LogRecordCodec.encode(r, layout.format()))));
+    toWrite.forEach(each ->
+        each.records().forEach(r -> records.add(LogRecordCodec.encode(r, layout.format()))));
     toWrite.clear();
     host.block(() -> append(records, upTo), () -> written(upTo));
   }

@@ -142,14 +142,9 @@ public final class SimulatedPaxos implements SimulatedTarget {
   /** Returns the bugs that can be planted in a node. */
   public static List<PlantedBug> plants() {
     return Mutants.all().stream()
-        .map(
-            each ->
-                new PlantedBug(
-                    each.id(),
-                    each.sentence(),
-                    each.faults(),
-                    each.workload(),
-                    scenario(each.id())))
+        .map(each ->
+            new PlantedBug(
+                each.id(), each.sentence(), each.faults(), each.workload(), scenario(each.id())))
         .toList();
   }
 

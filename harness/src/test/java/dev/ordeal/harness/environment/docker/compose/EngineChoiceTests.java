@@ -179,7 +179,8 @@ class EngineChoiceTests {
             default ->
                 """
                 {"Id": "sha256:1", "Config": {}, "Volumes": [], "OSType": "linux",
-                 "ApiVersion": "1.44", "Version": "25.0.0", "message": "a mock"}""";
+                 "ApiVersion": "1.44", "Version": "25.0.0", "message": "a mock"}\
+                """;
           };
       exchange.getResponseHeaders().add("Api-Version", "1.44");
       exchange.getResponseHeaders().add("Content-Type", "application/json");

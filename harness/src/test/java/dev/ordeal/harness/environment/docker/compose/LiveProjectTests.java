@@ -253,12 +253,12 @@ class LiveProjectTests {
         write(
             "other.yml",
             """
-        services:
-          a:
-            build: .
-            command: perl /files.pl 7001 /shared/log
-            volumes: ["./missing:/data", "./shared:/shared"]
-        """);
+            services:
+              a:
+                build: .
+                command: perl /files.pl 7001 /shared/log
+                volumes: ["./missing:/data", "./shared:/shared"]
+            """);
     Path shared = Files.createDirectory(folder.resolve("shared"));
 
     trial(Map.of("compose", other.toString(), "share", shared.toString()), "")

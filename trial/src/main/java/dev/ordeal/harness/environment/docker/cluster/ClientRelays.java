@@ -65,12 +65,11 @@ public final class ClientRelays implements AutoCloseable {
             Map<String, HostPort> ports = new LinkedHashMap<>();
             view.addresses()
                 .get(other)
-                .forEach(
-                    (port, back) -> {
-                      LinkPlan link = link(view.node(), other, port, back, hold(held));
-                      plans.add(link);
-                      ports.put(port, address(link.front()));
-                    });
+                .forEach((port, back) -> {
+                  LinkPlan link = link(view.node(), other, port, back, hold(held));
+                  plans.add(link);
+                  ports.put(port, address(link.front()));
+                });
             addresses.put(other, ports);
           }
         }

@@ -100,9 +100,8 @@ public record ClusterLauncher(
     Map<String, ClientView> views = clients.map(ClientRelays::views).orElse(direct);
     Map<String, NodeContainer> processes = new LinkedHashMap<>();
     Map<String, String> ids = containers.processes(networks, launches, disks);
-    ids.forEach(
-        (node, id) ->
-            processes.put(node, process(containers, networks.get(node), id, views.get(node))));
+    ids.forEach((node, id) ->
+        processes.put(node, process(containers, networks.get(node), id, views.get(node))));
     ExitWatcher exits = new ExitWatcher(machines, processes, node -> {}, List.of());
     try {
       startAll(processes);

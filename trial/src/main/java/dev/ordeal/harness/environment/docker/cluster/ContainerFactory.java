@@ -118,11 +118,10 @@ record ContainerFactory(
     settings
         .getPorts()
         .getBindings()
-        .forEach(
-            (port, hostPorts) ->
-                published.put(
-                    port.getPort(),
-                    new HostPort(host, Integer.parseInt(hostPorts[0].getHostPortSpec()))));
+        .forEach((port, hostPorts) ->
+            published.put(
+                port.getPort(),
+                new HostPort(host, Integer.parseInt(hostPorts[0].getHostPortSpec()))));
     NodeNetwork holder =
         new NodeNetwork(new Exec(client), node, container, List.of(address), probePort, published);
     if (machines.areSeveral()) {

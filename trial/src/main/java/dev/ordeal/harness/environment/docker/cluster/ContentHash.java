@@ -15,11 +15,10 @@ final class ContentHash {
    */
   static String of(Map<String, byte[]> files) {
     MessageDigest digest = Sha256.begin();
-    files.forEach(
-        (name, content) -> {
-          digest.update((name + "\n" + content.length + "\n").getBytes(StandardCharsets.UTF_8));
-          digest.update(content);
-        });
+    files.forEach((name, content) -> {
+      digest.update((name + "\n" + content.length + "\n").getBytes(StandardCharsets.UTF_8));
+      digest.update(content);
+    });
     return HexFormat.of().formatHex(digest.digest());
   }
 }

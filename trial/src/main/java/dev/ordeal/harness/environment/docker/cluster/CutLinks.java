@@ -62,9 +62,8 @@ public final class CutLinks implements RealLinks.Cuts {
     Map<String, Effect> effects =
         new LinkedHashMap<>(
             Parallel.each(workers, nodes, node -> observe(node, grudge, round, errors.get(node))));
-    clients.ifPresent(
-        relays ->
-            relays.cut(grudge).forEach((node, effect) -> effects.merge(node, effect, Effect::and)));
+    clients.ifPresent(relays ->
+        relays.cut(grudge).forEach((node, effect) -> effects.merge(node, effect, Effect::and)));
     return new Evidence(effects);
   }
 

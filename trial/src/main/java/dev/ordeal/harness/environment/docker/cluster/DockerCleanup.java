@@ -121,15 +121,14 @@ public final class DockerCleanup {
         failure instanceof EnvironmentException known
             ? known
             : new EnvironmentException(EngineError.of(failure), failure);
-    return Uninterrupted.get(
-        () -> {
-          try {
-            undo.run();
-            return why;
-          } catch (EnvironmentException left) {
-            return new EnvironmentException(why.getMessage() + "; " + left.getMessage(), why);
-          }
-        });
+    return Uninterrupted.get(() -> {
+      try {
+        undo.run();
+        return why;
+      } catch (EnvironmentException left) {
+        return new EnvironmentException(why.getMessage() + "; " + left.getMessage(), why);
+      }
+    });
   }
 
   /** Returns the container's name as Docker shows it. */

@@ -81,14 +81,13 @@ final class DockerDeployment extends ContainerDeployment implements NodeFiles {
   @Override
   public List<String> access() {
     return parts.processes().values().stream()
-        .map(
-            process ->
-                "%s: %s exec -it %.12s sh; %s"
-                    .formatted(
-                        process.node(),
-                        parts.machines().of(process.node()).command(),
-                        process.container(),
-                        views.get(process.node()).ports()))
+        .map(process ->
+            "%s: %s exec -it %.12s sh; %s"
+                .formatted(
+                    process.node(),
+                    parts.machines().of(process.node()).command(),
+                    process.container(),
+                    views.get(process.node()).ports()))
         .toList();
   }
 

@@ -53,12 +53,11 @@ final class EngineWatch implements AutoCloseable {
       ProbeSender.await(PAUSE_MILLIS);
       wrong = wrong(engine);
     }
-    wrong.ifPresent(
-        why ->
-            lost.compareAndSet(
-                null,
-                "a container engine was lost during the trial, with %s on it; %s"
-                    .formatted(String.join(" ", engines.get(engine)), engine.named(why))));
+    wrong.ifPresent(why ->
+        lost.compareAndSet(
+            null,
+            "a container engine was lost during the trial, with %s on it; %s"
+                .formatted(String.join(" ", engines.get(engine)), engine.named(why))));
   }
 
   private Optional<String> wrong(Engine engine) {
@@ -84,13 +83,12 @@ final class EngineWatch implements AutoCloseable {
 
   /** Asks all engines once more, and returns which was lost first, in words; empty if none was. */
   Optional<String> lost() {
-    return Uninterrupted.get(
-        () -> {
-          if (!isLost()) {
-            engines.keySet().forEach(this::ask);
-          }
-          return Optional.ofNullable(lost.get());
-        });
+    return Uninterrupted.get(() -> {
+      if (!isLost()) {
+        engines.keySet().forEach(this::ask);
+      }
+      return Optional.ofNullable(lost.get());
+    });
   }
 
   @Override

@@ -81,10 +81,9 @@ public final class ImageFetcher {
   private static CachedImage unpacked(String digest) throws EnvironmentException {
     return ImageCache.ofThisUser()
         .find(digest)
-        .orElseThrow(
-            () ->
-                new EnvironmentException(
-                    "image " + digest + " is gone from the cache: run " + Shell.ordeal("clean")));
+        .orElseThrow(() ->
+            new EnvironmentException(
+                "image " + digest + " is gone from the cache: run " + Shell.ordeal("clean")));
   }
 
   private static ImageFinder finder(Path folder) throws EnvironmentException {

@@ -170,10 +170,9 @@ public final class ImageFinder {
 
   /** Returns the engine, for something that no archive has. */
   public Engine engineFor(String what) throws EnvironmentException {
-    return engine.orElseThrow(
-        () ->
-            new EnvironmentException(
-                "no container engine answers, and no archive has %s: start Docker, or put the output of 'docker save' into %s as NAME.tar, or name it in %s"
-                    .formatted(what, folder, VARIABLE)));
+    return engine.orElseThrow(() ->
+        new EnvironmentException(
+            "no container engine answers, and no archive has %s: start Docker, or put the output of 'docker save' into %s as NAME.tar, or name it in %s"
+                .formatted(what, folder, VARIABLE)));
   }
 }

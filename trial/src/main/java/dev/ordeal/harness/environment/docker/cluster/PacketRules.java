@@ -134,17 +134,16 @@ public final class PacketRules {
 
   private List<String> rules(String node) {
     List<String> rules = new ArrayList<>();
-    networks.forEach(
-        (other, network) -> {
-          if (!other.equals(node)) {
-            for (String address : network.addresses()) {
-              rulesFor(other, node).forEach(rule -> rules.add(address + "=" + rule));
-              if (absent.contains(other) && rulesFor(node, other).findAny().isPresent()) {
-                rules.add(address + "=mute");
-              }
-            }
+    networks.forEach((other, network) -> {
+      if (!other.equals(node)) {
+        for (String address : network.addresses()) {
+          rulesFor(other, node).forEach(rule -> rules.add(address + "=" + rule));
+          if (absent.contains(other) && rulesFor(node, other).findAny().isPresent()) {
+            rules.add(address + "=mute");
           }
-        });
+        }
+      }
+    });
     for (Cut cut : others) {
       if (cut.node().equals(node) && cut.isDeaf()) {
         rules.add(cut.address() + "=drop:" + ALL);

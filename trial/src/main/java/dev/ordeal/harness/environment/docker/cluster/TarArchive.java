@@ -59,10 +59,8 @@ public final class TarArchive {
   /** Adds text files to a directory, which is an absolute path. */
   TarArchive files(String directory, Map<String, String> files) {
     new TreeMap<>(files)
-        .forEach(
-            (name, content) ->
-                file(
-                    directory.substring(1) + "/" + name, content.getBytes(StandardCharsets.UTF_8)));
+        .forEach((name, content) ->
+            file(directory.substring(1) + "/" + name, content.getBytes(StandardCharsets.UTF_8)));
     return this;
   }
 

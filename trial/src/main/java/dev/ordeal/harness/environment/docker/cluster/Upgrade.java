@@ -56,8 +56,7 @@ final class Upgrade {
   /** Returns what lets a node run the next version, if there is one. */
   Optional<NodeParts.NextVersion> nextVersion(NodeContainer process) {
     return Optional.ofNullable(next.get(process.node()))
-        .map(
-            launch ->
-                () -> process.add(new TarArchive().files(DockerNodeView.CONFIG, launch.files())));
+        .map(launch ->
+            () -> process.add(new TarArchive().files(DockerNodeView.CONFIG, launch.files())));
   }
 }

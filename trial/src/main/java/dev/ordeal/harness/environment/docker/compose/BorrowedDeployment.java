@@ -221,12 +221,11 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
   public Optional<String> interference(boolean isStarting) {
     Optional<HostCommands> host = commands.flatMap(CommandContainers::host);
     return host.flatMap(HostCommands::refusal)
-        .or(
-            () ->
-                containers.stream()
-                    .filter(each -> host.isPresent() && isStarting && each.present().isEmpty())
-                    .findFirst()
-                    .map(each -> HostCommands.removal(each.service())));
+        .or(() ->
+            containers.stream()
+                .filter(each -> host.isPresent() && isStarting && each.present().isEmpty())
+                .findFirst()
+                .map(each -> HostCommands.removal(each.service())));
   }
 
   @Override
@@ -307,10 +306,9 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
   @Override
   public List<String> access() {
     return borrowed.loans().stream()
-        .map(
-            loan ->
-                "%s: container %s; %s"
-                    .formatted(loan.node(), loan.name(), views.get(loan.node()).ports()))
+        .map(loan ->
+            "%s: container %s; %s"
+                .formatted(loan.node(), loan.name(), views.get(loan.node()).ports()))
         .toList();
   }
 

@@ -203,9 +203,8 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
     others.stream()
         .filter(cut -> present.containsKey(cut.node()))
         .collect(Collectors.groupingBy(PacketRules.Cut::node))
-        .forEach(
-            (node, own) ->
-                effects.merge(node, OtherServices.observe(present.get(node), own), Effect::and));
+        .forEach((node, own) ->
+            effects.merge(node, OtherServices.observe(present.get(node), own), Effect::and));
     return new Evidence(effects);
   }
 

@@ -156,10 +156,9 @@ record CommandContainer(
     Set<String> networks = Loan.addresses(loan().inspect()).keySet();
     return !networks.isEmpty()
         && networks.stream()
-            .allMatch(
-                name ->
-                    Boolean.TRUE.equals(
-                        client.inspectNetworkCmd().withNetworkId(name).exec().getInternal()));
+            .allMatch(name ->
+                Boolean.TRUE.equals(
+                    client.inspectNetworkCmd().withNetworkId(name).exec().getInternal()));
   }
 
   List<String> addresses() {

@@ -242,19 +242,18 @@ final class CommandContainers implements AutoCloseable {
   List<CommandContainer> find(List<Loan> nodes) {
     return ProjectContainers.created(project.client(), project.name(), List.of()).stream()
         .map(ContainerState::getContainerInfo)
-        .map(
-            info ->
-                new CommandContainer(
-                    project.client(),
-                    nameOf(info),
-                    info.getConfig().getLabels().get(ProjectContainers.SERVICE),
-                    nodes.stream()
-                        .filter(loan -> loan.container().equals(nameOf(info)))
-                        .map(Loan::node)
-                        .findFirst(),
-                    folders,
-                    helpers,
-                    workers))
+        .map(info ->
+            new CommandContainer(
+                project.client(),
+                nameOf(info),
+                info.getConfig().getLabels().get(ProjectContainers.SERVICE),
+                nodes.stream()
+                    .filter(loan -> loan.container().equals(nameOf(info)))
+                    .map(Loan::node)
+                    .findFirst(),
+                folders,
+                helpers,
+                workers))
         .toList();
   }
 

@@ -37,7 +37,8 @@ final class CommandExecution implements Containers.Execution {
       """
       while found=$(grep -lsF "$0" /proc/[0-9]*/environ | cut -d/ -f3); [ -n "$found" ]; do
         kill -9 $found || true
-      done""";
+      done\
+      """;
 
   private final CommandContainer container;
 
@@ -60,14 +61,13 @@ final class CommandExecution implements Containers.Execution {
   private void inBackground(Task task) {
     container
         .workers()
-        .execute(
-            () -> {
-              try {
-                task.run();
-              } catch (IOException | InterruptedException | RuntimeException e) {
-                exit.completeExceptionally(new IllegalStateException(EngineError.of(e), e));
-              }
-            });
+        .execute(() -> {
+          try {
+            task.run();
+          } catch (IOException | InterruptedException | RuntimeException e) {
+            exit.completeExceptionally(new IllegalStateException(EngineError.of(e), e));
+          }
+        });
   }
 
   private OptionalInt run(List<String> command) throws IOException, InterruptedException {
@@ -149,22 +149,21 @@ final class CommandExecution implements Containers.Execution {
   @Override
   public void kill() {
     isKilled = true;
-    inBackground(
-        () -> {
-          Optional<InspectContainerResponse> present = container.present();
-          if (present.isEmpty()) {
-            return;
-          }
-          String helper = container.helpers().besideProcessesOf(present.get().getId());
-          try {
-            while (!exit.isDone()) { // It may not have begun yet.
-              new Exec(container.client()).run(helper, KILL_LIMIT, List.of("sh", "-c", KILL, name));
-              Thread.sleep(POLL_MILLIS);
-            }
-          } finally {
-            container.helpers().remove(helper);
-          }
-        });
+    inBackground(() -> {
+      Optional<InspectContainerResponse> present = container.present();
+      if (present.isEmpty()) {
+        return;
+      }
+      String helper = container.helpers().besideProcessesOf(present.get().getId());
+      try {
+        while (!exit.isDone()) { // It may not have begun yet.
+          new Exec(container.client()).run(helper, KILL_LIMIT, List.of("sh", "-c", KILL, name));
+          Thread.sleep(POLL_MILLIS);
+        }
+      } finally {
+        container.helpers().remove(helper);
+      }
+    });
   }
 
   private final class Tail extends ResultCallback.Adapter<Frame> {

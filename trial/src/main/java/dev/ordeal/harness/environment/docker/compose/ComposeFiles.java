@@ -142,12 +142,11 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
       Set<String> needed = ComposeConfig.of(config, services.keySet()).neededBy(added);
       services
           .entrySet()
-          .removeIf(
-              each ->
-                  !needed.contains(each.getKey())
-                      && !profiles(each.getValue()).isEmpty()
-                      && !active.contains("*")
-                      && Collections.disjoint(profiles(each.getValue()), active));
+          .removeIf(each ->
+              !needed.contains(each.getKey())
+                  && !profiles(each.getValue()).isEmpty()
+                  && !active.contains("*")
+                  && Collections.disjoint(profiles(each.getValue()), active));
     }
     if (services.isEmpty()) {
       throw EnvironmentException.refusal(this + " has no services");
@@ -280,10 +279,9 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
         .filter(Files::isRegularFile)
         .findFirst()
         .filter(found -> files.stream().noneMatch(given -> given.endsWith(found.getFileName())))
-        .map(
-            found ->
-                "%s was not read, although 'docker compose up' reads it: give --compose %s,%s to include it"
-                    .formatted(found, this, found));
+        .map(found ->
+            "%s was not read, although 'docker compose up' reads it: give --compose %s,%s to include it"
+                .formatted(found, this, found));
   }
 
   /**

@@ -320,11 +320,10 @@ public final class ComposeServices {
     }
     ObjectNode started = config.root().withObjectProperty("services").retain(active);
     // Other tests would run once beside those that judge.
-    suite.ifPresent(
-        tests ->
-            written.tests().stream()
-                .filter(name -> !tests.runsIn(name) && !services.contains(name))
-                .forEach(started::remove));
+    suite.ifPresent(tests ->
+        written.tests().stream()
+            .filter(name -> !tests.runsIn(name) && !services.contains(name))
+            .forEach(started::remove));
     if (commands.isPresent()) {
       commands.get().prepare(compose, config, engine);
     }

@@ -61,10 +61,9 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
   private static Optional<Start> start(CommandContainer container) {
     return container
         .present()
-        .flatMap(
-            found ->
-                Loan.started(found)
-                    .map(time -> new Start(time, List.copyOf(Loan.addresses(found).values()))))
+        .flatMap(found ->
+            Loan.started(found)
+                .map(time -> new Start(time, List.copyOf(Loan.addresses(found).values()))))
         .filter(start -> !start.addresses().isEmpty());
   }
 
@@ -126,11 +125,10 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
 
   private void detach(CommandContainer container) {
     Optional.ofNullable(attached.remove(container))
-        .ifPresent(
-            old -> {
-              old.tap().program().stop();
-              DockerCleanup.attempt(old.helper(), () -> container.helpers().remove(old.helper()));
-            });
+        .ifPresent(old -> {
+          old.tap().program().stop();
+          DockerCleanup.attempt(old.helper(), () -> container.helpers().remove(old.helper()));
+        });
   }
 
   private List<CallTap> taps() {

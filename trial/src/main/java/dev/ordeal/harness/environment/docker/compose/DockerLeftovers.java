@@ -46,14 +46,13 @@ public final class DockerLeftovers {
       cleanup.containersWith(Labels.HARNESS).stream()
           .filter(container -> isDead(container.getLabels()))
           .sorted(order.thenComparing(DockerCleanup::name))
-          .forEach(
-              container ->
-                  found.add(
-                      new Found(
-                          "container "
-                              + DockerCleanup.name(container)
-                              + of(container.getLabels(), engine),
-                          () -> cleanup.remove(container))));
+          .forEach(container ->
+              found.add(
+                  new Found(
+                      "container "
+                          + DockerCleanup.name(container)
+                          + of(container.getLabels(), engine),
+                      () -> cleanup.remove(container))));
       for (InspectVolumeResponse volume : cleanup.volumesWith(Labels.HARNESS)) {
         if (isDead(volume.getLabels()) && !volume.getLabels().containsKey(Loan.CONTAINER)) {
           found.add(

@@ -90,15 +90,13 @@ final class EgressGuard implements AutoCloseable {
   private static Optional<String> obstacle(ComposeConfig config) {
     return Stream.concat(
             config.services().entrySet().stream()
-                .filter(
-                    each ->
-                        !each.getValue().path("network_mode").asText().matches("|none|service:.*"))
+                .filter(each ->
+                    !each.getValue().path("network_mode").asText().matches("|none|service:.*"))
                 .map(each -> "service " + each.getKey() + " is in a network of yours"),
             ComposeConfig.section(config.root(), "networks").entrySet().stream()
-                .filter(
-                    each ->
-                        ComposeConfig.isExternal(each.getValue())
-                            || !each.getValue().path("driver").asText().matches("|bridge"))
+                .filter(each ->
+                    ComposeConfig.isExternal(each.getValue())
+                        || !each.getValue().path("driver").asText().matches("|bridge"))
                 .map(each -> "the copies use your network " + each.getKey()))
         .findFirst();
   }

@@ -6,12 +6,11 @@ import java.util.List;
 record ExtraHost(String service, String name, String address) {
   static List<ExtraHost> of(ComposeConfig config) {
     return config.services().entrySet().stream()
-        .flatMap(
-            service ->
-                ComposeConfig.texts(service.getValue().path("extra_hosts")).stream()
-                    .map(entry -> entry.replaceAll("[\\[\\]]", "").split("[:=]", 2))
-                    .filter(parts -> parts.length == 2)
-                    .map(parts -> new ExtraHost(service.getKey(), parts[0], parts[1])))
+        .flatMap(service ->
+            ComposeConfig.texts(service.getValue().path("extra_hosts")).stream()
+                .map(entry -> entry.replaceAll("[\\[\\]]", "").split("[:=]", 2))
+                .filter(parts -> parts.length == 2)
+                .map(parts -> new ExtraHost(service.getKey(), parts[0], parts[1])))
         .toList();
   }
 

@@ -162,14 +162,13 @@ final class HelperContainers {
   String holding(List<String> volumes) throws EnvironmentException {
     List<Mount> mounts =
         volumes.stream()
-            .map(
-                name ->
-                    new Mount()
-                        .withType(MountType.VOLUME)
-                        .withSource(name)
-                        .withTarget("/held/" + name)
-                        .withReadOnly(true)
-                        .withVolumeOptions(new VolumeOptions().withNoCopy(true)))
+            .map(name ->
+                new Mount()
+                    .withType(MountType.VOLUME)
+                    .withSource(name)
+                    .withTarget("/held/" + name)
+                    .withReadOnly(true)
+                    .withVolumeOptions(new VolumeOptions().withNoCopy(true)))
             .toList();
     return creation(
             HostConfig.newHostConfig().withNetworkMode("none").withMounts(mounts),

@@ -121,10 +121,9 @@ final class HostPorts implements AutoCloseable {
   Optional<String> obstacle() {
     return privileged.keySet().stream()
         .findFirst()
-        .map(
-            port ->
-                "your user may not listen on port %s, so Docker publishes it. For more copies, publish a port above 1023, or on Linux run 'sudo sysctl net.ipv4.ip_unprivileged_port_start=%1$s'"
-                    .formatted(port.number()));
+        .map(port ->
+            "your user may not listen on port %s, so Docker publishes it. For more copies, publish a port above 1023, or on Linux run 'sudo sysctl net.ipv4.ip_unprivileged_port_start=%1$s'"
+                .formatted(port.number()));
   }
 
   private static boolean isServed(int port) {
@@ -140,25 +139,23 @@ final class HostPorts implements AutoCloseable {
         .map(inner -> "127.0.0.1::" + inner.words())
         .distinct()
         .forEach(ports::add);
-    privileged.forEach(
-        (port, inner) -> {
-          if (inner.service().equals(service.name())) {
-            ports.add("127.0.0.1:" + port.number() + ":" + inner.words());
-          }
-        });
+    privileged.forEach((port, inner) -> {
+      if (inner.service().equals(service.name())) {
+        ports.add("127.0.0.1:" + port.number() + ":" + inner.words());
+      }
+    });
   }
 
   /** Returns a line for each port: service, replica, port in the container, and address here. */
   List<String> lines() {
     return Stream.concat(held.entrySet().stream(), privileged.entrySet().stream())
-        .map(
-            each ->
-                "%s %s %s 127.0.0.1:%s"
-                    .formatted(
-                        each.getValue().service(),
-                        each.getValue().replica(),
-                        each.getValue().words(),
-                        each.getKey().number()))
+        .map(each ->
+            "%s %s %s 127.0.0.1:%s"
+                .formatted(
+                    each.getValue().service(),
+                    each.getValue().replica(),
+                    each.getValue().words(),
+                    each.getKey().number()))
         .toList();
   }
 
@@ -203,9 +200,8 @@ final class HostPorts implements AutoCloseable {
       }
     }
     Map<PortRelay.Port, PortRelay.Route> routes = new HashMap<>();
-    held.forEach(
-        (port, inner) ->
-            Optional.ofNullable(found.get(inner)).ifPresent(route -> routes.put(port, route)));
+    held.forEach((port, inner) ->
+        Optional.ofNullable(found.get(inner)).ifPresent(route -> routes.put(port, route)));
     relay.lead(routes);
   }
 

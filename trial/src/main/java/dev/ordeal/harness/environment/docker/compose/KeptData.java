@@ -170,11 +170,10 @@ final class KeptData implements AutoCloseable {
 
   private static void stop(Stream<StopContainerCmd> commands) {
     commands
-        .map(
-            command ->
-                CompletableFuture.runAsync(
-                    () -> DockerCleanup.attempt(command.getContainerId(), command::exec),
-                    work -> Threads.startDaemon("ordeal-stop", work)))
+        .map(command ->
+            CompletableFuture.runAsync(
+                () -> DockerCleanup.attempt(command.getContainerId(), command::exec),
+                work -> Threads.startDaemon("ordeal-stop", work)))
         .toList()
         .forEach(CompletableFuture::join);
   }

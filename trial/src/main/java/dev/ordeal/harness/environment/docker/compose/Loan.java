@@ -49,12 +49,11 @@ record Loan(
   /** Reads the labels of the volume that {@link #note} has created. */
   static Loan noted(DockerClient client, Map<String, String> labels) {
     Map<String, String> addresses = new TreeMap<>();
-    labels.forEach(
-        (label, address) -> {
-          if (label.startsWith(ADDRESS)) {
-            addresses.put(label.substring(ADDRESS.length()), address);
-          }
-        });
+    labels.forEach((label, address) -> {
+      if (label.startsWith(ADDRESS)) {
+        addresses.put(label.substring(ADDRESS.length()), address);
+      }
+    });
     return new Loan(
         client,
         labels.get(Labels.NODE),
@@ -69,9 +68,8 @@ record Loan(
     container
         .getNetworkSettings()
         .getNetworks()
-        .forEach(
-            (name, network) ->
-                addresses.put(name, Objects.requireNonNullElse(network.getIpAddress(), "")));
+        .forEach((name, network) ->
+            addresses.put(name, Objects.requireNonNullElse(network.getIpAddress(), "")));
     addresses.values().removeIf(String::isEmpty);
     return addresses;
   }
@@ -204,27 +202,24 @@ record Loan(
    * Makes the next start use addresses above those of all other containers, running or borrowed.
    */
   void move(List<Loan> all) {
-    addresses.replaceAll(
-        (network, old) -> {
-          long next =
-              1
-                  + Stream.concat(
-                          client
-                              .inspectNetworkCmd()
-                              .withNetworkId(network)
-                              .exec()
-                              .getContainers()
-                              .values()
-                              .stream()
-                              .map(Network.ContainerNetworkConfig::getIpv4Address),
-                          all.stream()
-                              .flatMap(each -> Stream.ofNullable(each.addresses.get(network))))
-                      .mapToLong(Loan::number)
-                      .max()
-                      .orElseThrow();
-          return "%s.%s.%s.%s"
-              .formatted(next >> 24, (next >> 16) & 255, (next >> 8) & 255, next & 255);
-        });
+    addresses.replaceAll((network, old) -> {
+      long next =
+          1
+              + Stream.concat(
+                      client
+                          .inspectNetworkCmd()
+                          .withNetworkId(network)
+                          .exec()
+                          .getContainers()
+                          .values()
+                          .stream()
+                          .map(Network.ContainerNetworkConfig::getIpv4Address),
+                      all.stream().flatMap(each -> Stream.ofNullable(each.addresses.get(network))))
+                  .mapToLong(Loan::number)
+                  .max()
+                  .orElseThrow();
+      return "%s.%s.%s.%s".formatted(next >> 24, (next >> 16) & 255, (next >> 8) & 255, next & 255);
+    });
   }
 
   /** Runs a command of the helper's image in the container's network, and returns its output. */

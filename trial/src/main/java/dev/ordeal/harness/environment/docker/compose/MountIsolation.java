@@ -46,23 +46,22 @@ final class MountIsolation {
     this.sharing = sharing;
     config
         .services()
-        .forEach(
-            (name, service) -> {
-              int refusals = sharing.refusals();
-              if (service.get("volumes") instanceof ArrayNode mounts) {
-                for (int i = 0; i < mounts.size(); i++) {
-                  mount("service " + name, mounts, i);
-                  sharing.mayLeaveOut(name, refusals);
-                }
-              }
-              for (JsonNode device : service.path("devices")) {
-                String source = device.path("source").asText(device.asText().split(":", -1)[0]);
-                if (hasType(Path.of(source), BLOCK_DEVICE)) {
-                  sharing.require(source, "service %s has the disk %s".formatted(name, source));
-                }
-              }
-              service.remove("volume_driver");
-            });
+        .forEach((name, service) -> {
+          int refusals = sharing.refusals();
+          if (service.get("volumes") instanceof ArrayNode mounts) {
+            for (int i = 0; i < mounts.size(); i++) {
+              mount("service " + name, mounts, i);
+              sharing.mayLeaveOut(name, refusals);
+            }
+          }
+          for (JsonNode device : service.path("devices")) {
+            String source = device.path("source").asText(device.asText().split(":", -1)[0]);
+            if (hasType(Path.of(source), BLOCK_DEVICE)) {
+              sharing.require(source, "service %s has the disk %s".formatted(name, source));
+            }
+          }
+          service.remove("volume_driver");
+        });
     ObjectNode volumes = config.root().withObjectProperty("volumes").retain(usedVolumes);
     for (String key : usedVolumes) {
       ObjectNode definition = volumes.withObjectProperty(key);
@@ -173,10 +172,9 @@ final class MountIsolation {
       if (outer.writes
           || (outer.path.startsWith(real(folder)) && inside.stream().anyMatch(Bind::writes))) {
         Path copy = copies.ofPath(outer.name);
-        inside.forEach(
-            each ->
-                each.redirect.accept(
-                    copy.resolve(outer.path.relativize(each.path)).toString().replace("$", "$$")));
+        inside.forEach(each ->
+            each.redirect.accept(
+                copy.resolve(outer.path.relativize(each.path)).toString().replace("$", "$$")));
         binds.removeAll(inside);
       } else {
         binds.remove(0);

@@ -43,21 +43,18 @@ public final class OtherServices {
         other
             .getNetworkSettings()
             .getNetworks()
-            .forEach(
-                (name, network) -> {
-                  String address = Objects.toString(network.getIpAddress(), "");
-                  if ((isDeaf || isMute)
-                      && loan.addresses().containsKey(name)
-                      && !address.isEmpty()) {
-                    cuts.add(
-                        new Cut(
-                            loan.node(),
-                            other.getLabels().get(ProjectContainers.SERVICE),
-                            address,
-                            isDeaf,
-                            isMute));
-                  }
-                });
+            .forEach((name, network) -> {
+              String address = Objects.toString(network.getIpAddress(), "");
+              if ((isDeaf || isMute) && loan.addresses().containsKey(name) && !address.isEmpty()) {
+                cuts.add(
+                    new Cut(
+                        loan.node(),
+                        other.getLabels().get(ProjectContainers.SERVICE),
+                        address,
+                        isDeaf,
+                        isMute));
+              }
+            });
       }
     }
     return cuts;
@@ -67,20 +64,17 @@ public final class OtherServices {
     DockerClient client = loans.get(0).client();
     List<String> nodes = loans.stream().map(loan -> loan.inspect().getId()).toList();
     return loans.stream()
-        .flatMap(
-            loan ->
-                Stream.ofNullable(
-                    loan.inspect().getConfig().getLabels().get(ProjectContainers.PROJECT)))
+        .flatMap(loan ->
+            Stream.ofNullable(
+                loan.inspect().getConfig().getLabels().get(ProjectContainers.PROJECT)))
         .distinct()
-        .flatMap(
-            project ->
-                client
-                    .listContainersCmd()
-                    .withLabelFilter(
-                        List.of(
-                            ProjectContainers.PROJECT + "=" + project, ProjectContainers.SERVICE))
-                    .exec()
-                    .stream())
+        .flatMap(project ->
+            client
+                .listContainersCmd()
+                .withLabelFilter(
+                    List.of(ProjectContainers.PROJECT + "=" + project, ProjectContainers.SERVICE))
+                .exec()
+                .stream())
         .filter(each -> !nodes.contains(each.getId()))
         .sorted(Comparator.comparing(DockerCleanup::name))
         .toList();
@@ -96,9 +90,8 @@ public final class OtherServices {
         grudge.deaf().values().stream().flatMap(Set::stream).anyMatch(Grudge::isClients);
     return Collections.max(
         nodes,
-        Comparator.comparingLong(
-                (String node) ->
-                    nodes.stream().filter(other -> grudge.reaches(node, other)).count())
+        Comparator.comparingLong((String node) ->
+                nodes.stream().filter(other -> grudge.reaches(node, other)).count())
             .thenComparingInt(node -> aimIsLast ? -order.indexOf(node) : order.indexOf(node)));
   }
 

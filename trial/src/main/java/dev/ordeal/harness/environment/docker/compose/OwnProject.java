@@ -163,17 +163,11 @@ record OwnProject(DockerClient client, String name) implements Leftover {
   void removeOneOffsBut(List<String> kept) {
     oneOffs().stream()
         .filter(id -> !kept.contains(id))
-        .flatMap(
-            id ->
-                DockerCleanup.attempt(
-                    id,
-                    () ->
-                        client
-                            .removeContainerCmd(id)
-                            .withForce(true)
-                            .withRemoveVolumes(true)
-                            .exec())
-                    .stream())
+        .flatMap(id ->
+            DockerCleanup.attempt(
+                id,
+                () -> client.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec())
+                .stream())
         .forEach(left -> log.warn("not removed: {}", left));
   }
 

@@ -204,11 +204,9 @@ public final class ResolvedCompose {
     }
     return finder
         .find(image)
-        .orElseThrow(
-            () ->
-                new EnvironmentException(
-                    "image %s is not on this machine, and its pull_policy is never"
-                        .formatted(image)));
+        .orElseThrow(() ->
+            new EnvironmentException(
+                "image %s is not on this machine, and its pull_policy is never".formatted(image)));
   }
 
   /** Returns the service that builds the image of a service, which is usually the same one. */
@@ -219,12 +217,11 @@ public final class ResolvedCompose {
     String image = ImageName.normal(service.path("image").asText());
     return config.services().values().stream()
         .filter(other -> other.has("build"))
-        .filter(
-            other ->
-                Stream.of(other.path("image"), other.at("/build/tags"))
-                    .flatMap(tags -> ComposeConfig.texts(tags).stream())
-                    .map(ImageName::normal)
-                    .anyMatch(image::equals))
+        .filter(other ->
+            Stream.of(other.path("image"), other.at("/build/tags"))
+                .flatMap(tags -> ComposeConfig.texts(tags).stream())
+                .map(ImageName::normal)
+                .anyMatch(image::equals))
         .findFirst();
   }
 

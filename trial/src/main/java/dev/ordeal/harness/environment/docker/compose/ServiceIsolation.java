@@ -40,10 +40,8 @@ final class ServiceIsolation {
     this.services = config.services();
     this.project = project;
     this.sharing = sharing;
-    services.forEach(
-        (name, service) ->
-            ComposeConfig.texts(service.path("container_name"))
-                .forEach(each -> named.put(each, name)));
+    services.forEach((name, service) ->
+        ComposeConfig.texts(service.path("container_name")).forEach(each -> named.put(each, name)));
   }
 
   /**
@@ -62,18 +60,17 @@ final class ServiceIsolation {
         services.values().stream()
             .anyMatch(each -> each.path("volumes").toString().contains("docker.sock"));
     renameImages();
-    services.forEach(
-        (name, service) -> {
-          namespaces(name, service);
-          otherContainers(name, service);
-          waysOut(name, service, outer);
-          ports(name, service, hasClients.test(name));
-          aliasContainerName(service);
-          service.remove("logging");
-          if (!readsLabels) {
-            service.remove(List.of("labels", "label_file"));
-          }
-        });
+    services.forEach((name, service) -> {
+      namespaces(name, service);
+      otherContainers(name, service);
+      waysOut(name, service, outer);
+      ports(name, service, hasClients.test(name));
+      aliasContainerName(service);
+      service.remove("logging");
+      if (!readsLabels) {
+        service.remove(List.of("labels", "label_file"));
+      }
+    });
   }
 
   /**
@@ -167,14 +164,11 @@ final class ServiceIsolation {
   private void waysOut(String name, ObjectNode service, Set<String> outer) {
     Stream.of((settings(service) + " " + service.path("extra_hosts")).split("[^\\w.-]+"))
         .filter(word -> outer.contains(word.toLowerCase(Locale.ROOT)))
-        .filter(
-            word ->
-                sharing.allows(HOST)
-                    || !(sharing.hosts().mentions(word) || sharing.hosts().mentions(HOST)))
-        .forEach(
-            address ->
-                sharing.require(
-                    HOST, "service %s names this machine (%s)".formatted(name, address)));
+        .filter(word ->
+            sharing.allows(HOST)
+                || !(sharing.hosts().mentions(word) || sharing.hosts().mentions(HOST)))
+        .forEach(address ->
+            sharing.require(HOST, "service %s names this machine (%s)".formatted(name, address)));
     if (service.has("provider") || service.path("use_api_socket").asBoolean()) {
       sharing.require(HOST, "service %s has 'provider' or 'use_api_socket'".formatted(name));
     }

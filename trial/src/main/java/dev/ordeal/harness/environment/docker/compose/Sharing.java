@@ -49,11 +49,10 @@ final class Sharing {
     offered.add(name);
     List<String> matching =
         allowed.stream()
-            .filter(
-                each ->
-                    each.equals(name)
-                        || (each.contains("/")
-                            && Path.of(each).toAbsolutePath().normalize().toString().equals(name)))
+            .filter(each ->
+                each.equals(name)
+                    || (each.contains("/")
+                        && Path.of(each).toAbsolutePath().normalize().toString().equals(name)))
             .toList();
     used.addAll(matching);
     return !matching.isEmpty();

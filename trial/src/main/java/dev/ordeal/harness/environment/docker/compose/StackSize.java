@@ -48,23 +48,19 @@ public record StackSize(long bytes, double cores, Duration work, long freeBytes,
 
     long bytes() {
       return all.stream()
-          .flatMap(
-              each ->
-                  Optional.ofNullable(each.getMemoryStats())
-                      .map(MemoryStatsConfig::getUsage)
-                      .stream())
+          .flatMap(each ->
+              Optional.ofNullable(each.getMemoryStats()).map(MemoryStatsConfig::getUsage).stream())
           .reduce(0L, Math::max);
     }
 
     /** Returns the processor time so far, at each sample. */
     List<Long> usage() {
       return all.stream()
-          .flatMap(
-              each ->
-                  Optional.ofNullable(each.getCpuStats())
-                      .map(CpuStatsConfig::getCpuUsage)
-                      .map(CpuUsageConfig::getTotalUsage)
-                      .stream())
+          .flatMap(each ->
+              Optional.ofNullable(each.getCpuStats())
+                  .map(CpuStatsConfig::getCpuUsage)
+                  .map(CpuUsageConfig::getTotalUsage)
+                  .stream())
           .toList();
     }
 
@@ -108,11 +104,10 @@ public record StackSize(long bytes, double cores, Duration work, long freeBytes,
     return ProjectContainers.created(copy.client(), copy.name(), List.of()).stream()
         .map(each -> each.getContainerInfo().getState())
         .filter(state -> "exited".equals(state.getStatus()))
-        .map(
-            state ->
-                Duration.between(
-                    OffsetDateTime.parse(state.getStartedAt()),
-                    OffsetDateTime.parse(state.getFinishedAt())))
+        .map(state ->
+            Duration.between(
+                OffsetDateTime.parse(state.getStartedAt()),
+                OffsetDateTime.parse(state.getFinishedAt())))
         .reduce(Duration.ZERO, Duration::plus);
   }
 

@@ -37,10 +37,9 @@ record Subnet(InetAddress address, int prefix, String owner) {
     for (Network network : client.listNetworksCmd().exec()) {
       Stream.ofNullable(network.getIpam().getConfig())
           .flatMap(List::stream)
-          .forEach(
-              range ->
-                  parse(String.valueOf(range.getSubnet()), "network " + network.getName())
-                      .ifPresent(all::add));
+          .forEach(range ->
+              parse(String.valueOf(range.getSubnet()), "network " + network.getName())
+                  .ifPresent(all::add));
     }
     return all;
   }
@@ -49,15 +48,13 @@ record Subnet(InetAddress address, int prefix, String owner) {
   static List<Subnet> ofMachine() throws EnvironmentException {
     try {
       return NetworkInterface.networkInterfaces()
-          .flatMap(
-              device ->
-                  device.getInterfaceAddresses().stream()
-                      .map(
-                          each ->
-                              new Subnet(
-                                  each.getAddress(),
-                                  each.getNetworkPrefixLength(),
-                                  "interface " + device.getName())))
+          .flatMap(device ->
+              device.getInterfaceAddresses().stream()
+                  .map(each ->
+                      new Subnet(
+                          each.getAddress(),
+                          each.getNetworkPrefixLength(),
+                          "interface " + device.getName())))
           .toList();
     } catch (IOException e) {
       throw new EnvironmentException(

@@ -21,9 +21,8 @@ public final class TestServices {
   /** Returns the services that have test commands, without jobs. */
   public static List<String> in(Stack stack, Function<String, CachedImage> images) {
     return stack.services().stream()
-        .filter(
-            each ->
-                !stack.jobs().contains(each.name()) && hasCommands(each, images.apply(each.name())))
+        .filter(each ->
+            !stack.jobs().contains(each.name()) && hasCommands(each, images.apply(each.name())))
         .map(ComposeService::name)
         .toList();
   }
@@ -59,9 +58,8 @@ public final class TestServices {
         || (TEMPLATES.startsWith(target)
             && mount
                 .hostPath()
-                .filter(
-                    source ->
-                        Files.isDirectory(Path.of(source).resolve(target.relativize(TEMPLATES))))
+                .filter(source ->
+                    Files.isDirectory(Path.of(source).resolve(target.relativize(TEMPLATES))))
                 .isPresent());
   }
 }

@@ -81,14 +81,13 @@ public final class LinkNetwork implements AutoCloseable {
   public void cut(Set<Direction> directions) throws IOException {
     requireLinks(directions);
     List<BacklogFiller> backlogs =
-        loop.call(
-            () -> {
-              states.forEach((direction, state) -> state.setCut(directions.contains(direction)));
-              List<BacklogFiller> silent = updateListeners();
-              // Iterate over a copy, since connections that end leave the set.
-              List.copyOf(connections).forEach(Connection::turn);
-              return silent;
-            });
+        loop.call(() -> {
+          states.forEach((direction, state) -> state.setCut(directions.contains(direction)));
+          List<BacklogFiller> silent = updateListeners();
+          // Iterate over a copy, since connections that end leave the set.
+          List.copyOf(connections).forEach(Connection::turn);
+          return silent;
+        });
     BacklogFiller.fill(backlogs);
   }
 
@@ -109,13 +108,11 @@ public final class LinkNetwork implements AutoCloseable {
    */
   public void setQuality(Map<Direction, LinkQuality> directions) throws IOException {
     requireLinks(directions.keySet());
-    loop.call(
-        () -> {
-          states.forEach(
-              (direction, state) ->
-                  state.setQuality(directions.getOrDefault(direction, LinkQuality.PERFECT)));
-          return null;
-        });
+    loop.call(() -> {
+      states.forEach((direction, state) ->
+          state.setQuality(directions.getOrDefault(direction, LinkQuality.PERFECT)));
+      return null;
+    });
   }
 
   /**
@@ -127,15 +124,14 @@ public final class LinkNetwork implements AutoCloseable {
   public void listening(String node, String port, boolean listens) throws IOException {
     NodePort changed = new NodePort(node, port);
     List<BacklogFiller> backlogs =
-        loop.call(
-            () -> {
-              if (listens) {
-                listening.add(changed);
-              } else {
-                listening.remove(changed);
-              }
-              return updateListeners();
-            });
+        loop.call(() -> {
+          if (listens) {
+            listening.add(changed);
+          } else {
+            listening.remove(changed);
+          }
+          return updateListeners();
+        });
     BacklogFiller.fill(backlogs);
   }
 
@@ -178,14 +174,13 @@ public final class LinkNetwork implements AutoCloseable {
   @Override
   public void close() {
     try {
-      loop.call(
-          () -> {
-            for (LinkListener listener : listeners.values()) {
-              listener.close();
-            }
-            List.copyOf(connections).forEach(Connection::abort);
-            return null;
-          });
+      loop.call(() -> {
+        for (LinkListener listener : listeners.values()) {
+          listener.close();
+        }
+        List.copyOf(connections).forEach(Connection::abort);
+        return null;
+      });
     } catch (IOException e) {
       LOG.debug("the links were already closed, or did not close cleanly", e);
     }

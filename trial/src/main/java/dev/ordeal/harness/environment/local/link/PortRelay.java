@@ -114,15 +114,14 @@ public final class PortRelay implements AutoCloseable {
   }
 
   private void change(Change change) throws IOException {
-    loop.call(
-        () -> {
-          for (Map.Entry<Port, List<Front>> each : held.entrySet()) {
-            for (Front front : each.getValue()) {
-              change.apply(each.getKey(), front);
-            }
-          }
-          return held.size();
-        });
+    loop.call(() -> {
+      for (Map.Entry<Port, List<Front>> each : held.entrySet()) {
+        for (Front front : each.getValue()) {
+          change.apply(each.getKey(), front);
+        }
+      }
+      return held.size();
+    });
   }
 
   /** Leads these ports to their servers. All others stay held, and refuse connections. */

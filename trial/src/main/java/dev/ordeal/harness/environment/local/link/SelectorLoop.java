@@ -158,12 +158,11 @@ final class SelectorLoop implements AutoCloseable {
 
   private void dispatch() {
     for (SelectionKey key : selector.selectedKeys()) {
-      runSafely(
-          () -> {
-            if (key.isValid()) {
-              ((Runnable) key.attachment()).run();
-            }
-          });
+      runSafely(() -> {
+        if (key.isValid()) {
+          ((Runnable) key.attachment()).run();
+        }
+      });
     }
     selector.selectedKeys().clear();
   }

@@ -226,20 +226,20 @@ class ComposeSimulationTests {
             trial(
                 file(
                     """
-        services:
-          store:
-            image: debian:bookworm-slim
-            volumes: ["%s/files:/files:ro", "./docker.sock:/var/run/docker.sock"]
-            command:
-              - perl
-              - -MIO::Socket::UNIX
-              - -e
-              - |
-                -S "/run/docker.sock" and !IO::Socket::UNIX->new("/run/docker.sock") and warn $$!;
-                $$n++ while open $$files[$$n], "<&", STDIN;
-                @files = ();
-                exec "echo hard `ulimit -Hn`; exec perl /files/store.pl 8080";
-        """
+                    services:
+                      store:
+                        image: debian:bookworm-slim
+                        volumes: ["%s/files:/files:ro", "./docker.sock:/var/run/docker.sock"]
+                        command:
+                          - perl
+                          - -MIO::Socket::UNIX
+                          - -e
+                          - |
+                            -S "/run/docker.sock" and !IO::Socket::UNIX->new("/run/docker.sock") and warn $$!;
+                            $$n++ while open $$files[$$n], "<&", STDIN;
+                            @files = ();
+                            exec "echo hard `ulimit -Hn`; exec perl /files/store.pl 8080";
+                    """
                         .formatted(project))));
 
     assertThat(logOf(result)).contains("Connection refused", "hard 65536");
@@ -257,12 +257,12 @@ class ComposeSimulationTests {
     Path file =
         file(
             """
-        services:
-          store:
-            image: debian:bookworm-slim
-            volumes: ["%s/files:/files:ro", "./data:/data"]
-            command: sh -c "ls -dn /data; exec perl /files/store.pl 8080"
-        """
+            services:
+              store:
+                image: debian:bookworm-slim
+                volumes: ["%s/files:/files:ro", "./data:/data"]
+                command: sh -c "ls -dn /data; exec perl /files/store.pl 8080"
+            """
                 .formatted(project));
 
     assertThat(logOf(run(trial(file)))).containsPattern("drwxrwx--- \\d+ 1000 0 ");
@@ -355,15 +355,15 @@ class ComposeSimulationTests {
     Path compose =
         file(
             """
-        services:
-          db1:
-            image: debian:bookworm-slim
-            command: sleep infinity
-            healthcheck: {test: "echo no quorum; false", interval: 1s}
-          db2:
-            image: debian:bookworm-slim
-            depends_on: {db1: {condition: service_healthy}}
-        """);
+            services:
+              db1:
+                image: debian:bookworm-slim
+                command: sleep infinity
+                healthcheck: {test: "echo no quorum; false", interval: 1s}
+              db2:
+                image: debian:bookworm-slim
+                depends_on: {db1: {condition: service_healthy}}
+            """);
 
     assertThatThrownBy(() -> run(trial(compose)))
         .hasMessageContainingAll(
@@ -376,20 +376,20 @@ class ComposeSimulationTests {
     return trial(
             file(
                 """
-    services:
-      store:
-        image: debian:bookworm-slim
-        command: perl /files/store.pl 8080
-        volumes: ["%s/files:/files:ro", /srv]
-      other:
-        image: debian:bookworm-slim
-        restart: always
-        command:
-          - sh
-          - -c
-          - |
-            %s
-    """
+                services:
+                  store:
+                    image: debian:bookworm-slim
+                    command: perl /files/store.pl 8080
+                    volumes: ["%s/files:/files:ro", /srv]
+                  other:
+                    image: debian:bookworm-slim
+                    restart: always
+                    command:
+                      - sh
+                      - -c
+                      - |
+                        %s
+                """
                     .formatted(project, script)))
         .set("client-services", "store");
   }

@@ -48,9 +48,8 @@ class DockerLeftoversTests {
 
       assertThat(of(environment, trial))
           .singleElement()
-          .satisfies(
-              faults ->
-                  assertThatThrownBy(faults::remove).hasMessageContaining("docker volume rm"));
+          .satisfies(faults ->
+              assertThatThrownBy(faults::remove).hasMessageContaining("docker volume rm"));
       assertThat(of(environment, trial)).hasSize(1);
     } finally {
       engine.removeContainerCmd(container).exec();

@@ -34,12 +34,10 @@ class OtherServicesTests {
               .details();
       Map<String, Set<String>> deaf = new LinkedHashMap<>();
       ((Map<?, ?>) details.get("deaf"))
-          .forEach(
-              (node, senders) ->
-                  deaf.put(
-                      node.toString(),
-                      ((List<?>) senders)
-                          .stream().map(Object::toString).collect(Collectors.toSet())));
+          .forEach((node, senders) ->
+              deaf.put(
+                  node.toString(),
+                  ((List<?>) senders).stream().map(Object::toString).collect(Collectors.toSet())));
 
       assertThat(OtherServices.beside(nodes, new Grudge(deaf))).isIn(deaf.get(leader));
     }

@@ -44,10 +44,10 @@ class ResolvedComposeTests {
     ResolvedCompose compose =
         compose(
             """
-        services:
-          app: {build: ., command: [echo, $$HOME]}
-          db: {image: "store:1"}
-        """);
+            services:
+              app: {build: ., command: [echo, $$HOME]}
+              db: {image: "store:1"}
+            """);
     Files.write(
         folder.resolve("a.tar"),
         TestTar.saved("store:1", "amd64", new TestTar().file("db", "").bytes()));
@@ -83,10 +83,10 @@ class ResolvedComposeTests {
     ResolvedCompose compose =
         compose(
             """
-        services:
-          a: {image: "ordeal-tag-of-the-user:latest"}
-          b: {build: app, image: ordeal-tag-of-the-user}
-        """);
+            services:
+              a: {image: "ordeal-tag-of-the-user:latest"}
+              b: {build: app, image: ordeal-tag-of-the-user}
+            """);
     ImageFinder finder = finder(Optional.of(DockerEngine.find()));
 
     CachedImage image = compose.images(finder, LaunchProgress.NONE).get("a");

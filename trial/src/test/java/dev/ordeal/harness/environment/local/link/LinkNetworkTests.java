@@ -177,16 +177,15 @@ class LinkNetworkTests {
       assertThat(outcome(bench, NOTHING_MILLIS)).isEqualTo(Outcome.CONNECTED);
 
       Thread server =
-          new Thread(
-              () -> {
-                try (Socket first = bench.node.accept();
-                    Socket second = bench.node.accept()) {
-                  first.getInputStream().readAllBytes();
-                  second.getInputStream().readAllBytes();
-                } catch (IOException e) {
-                  // The assertion below fails then.
-                }
-              });
+          new Thread(() -> {
+            try (Socket first = bench.node.accept();
+                Socket second = bench.node.accept()) {
+              first.getInputStream().readAllBytes();
+              second.getInputStream().readAllBytes();
+            } catch (IOException e) {
+              // The assertion below fails then.
+            }
+          });
       server.start();
       assertThat(outcome(bench, 5_000)).isEqualTo(Outcome.ANSWERED);
       server.join();

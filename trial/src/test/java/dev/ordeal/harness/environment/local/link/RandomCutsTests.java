@@ -123,14 +123,13 @@ class RandomCutsTests {
   private static <T> CompletableFuture<T> inThread(Work<T> work) {
     CompletableFuture<T> result = new CompletableFuture<>();
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                result.complete(work.run());
-              } catch (Exception e) {
-                result.completeExceptionally(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            result.complete(work.run());
+          } catch (Exception e) {
+            result.completeExceptionally(e);
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return result;
