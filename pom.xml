@@ -666,7 +666,8 @@
                 <arg>-Xdoclint:reference/protected</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated.*</arg>
+                <!-- We have no Guava for immutable return types, and we give long templates a name. -->
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated.* -Xep:MixedMutabilityReturnType:OFF -Xep:InlineFormatString:OFF</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -27,24 +27,22 @@ record InstantClient(Map<String, Object> values, Consumer<Runnable> carrier) imp
   }
 
   private Completion carryOut(Operation operation) {
-    switch (operation.f()) {
-      case "read" -> {
-        return Completion.ok(values.get(operation.key()));
-      }
+    return switch (operation.f()) {
+      case "read" -> Completion.ok(values.get(operation.key()));
       case "write" -> {
         values.put(operation.key(), operation.value());
-        return Completion.ok(operation.value());
+        yield Completion.ok(operation.value());
       }
       case "cas" -> {
         List<?> pair = (List<?>) operation.value();
         if (!Objects.equals(values.get(operation.key()), pair.get(0))) {
-          return Completion.fail(operation.value(), "the value is another");
+          yield Completion.fail(operation.value(), "the value is another");
         }
         values.put(operation.key(), pair.get(1));
-        return Completion.ok(operation.value());
+        yield Completion.ok(operation.value());
       }
       default -> throw new IllegalArgumentException("registers know no " + operation.f());
-    }
+    };
   }
 
   @Override

@@ -68,6 +68,7 @@ public final class ShortcutExamples {
     loop(IS_KEPT);
   }
 
+  @SuppressWarnings("LoopConditionChecker")
   private static void loop(boolean retries) throws InterruptedException {
     while (retries) {
       System.out.println("retry" + " ".repeat(100));

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  * Loads the classes of one process. The agent rewrites all that come from here or from class
  * loaders below it.
  */
+@SuppressWarnings("EqualsHashCode")
 public final class ProgramClasses extends URLClassLoader {
   private static final String ASM = "org.objectweb.asm.";
 

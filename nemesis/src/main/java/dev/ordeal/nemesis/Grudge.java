@@ -16,6 +16,7 @@ import java.util.Set;
  * @param deaf from each node to the senders whose packets never reach it; nodes that hear all
  *     others are absent
  */
+@SuppressWarnings("ReferenceEquality")
 public record Grudge(Map<String, Set<String>> deaf) {
   private static final String CLIENTS_OF = "clients of ";
 

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
  * Parses operations that are EDN maps, one after the other or in one list or vector: the histories
  * of Jepsen and Knossos, Porcupine's key-value histories, and what {@link EdnHistoryWriter} writes.
  */
+@SuppressWarnings("ReferenceEquality")
 final class EdnParser implements EventParser {
   private final EdnReader edn;
   private final EdnOperation operation;

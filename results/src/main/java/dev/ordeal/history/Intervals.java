@@ -94,7 +94,7 @@ final class Intervals {
           new Moment(each.begin(), first ? 2 : 0, each.invocation().by(process), each.line()));
       moments.add(new Moment(each.end(), last ? 1 : 3, each.completion().by(process), each.line()));
     }
-    moments.sort(Comparator.comparing(Moment::time).thenComparing(Moment::rank));
+    moments.sort(Comparator.comparing(Moment::time).thenComparingInt(Moment::rank));
     return moments;
   }
 

@@ -17,6 +17,7 @@ import java.util.List;
  * type, function, value and sometimes an error, which may be a sentence, after {@code jepsen.util
  * -} or alone on a line. Other lines are skipped, unless they look like operations.
  */
+@SuppressWarnings("ReferenceEquality")
 final class JepsenLogParser implements EventParser {
   private static final byte[] LOGGER = ascii("jepsen.util");
   private static final byte[] NEMESIS = ascii(":nemesis");

@@ -12,6 +12,7 @@ import java.util.function.BiPredicate;
  * <p>Lists may share elements: each is then the beginning of one that kept growing. Comparing two
  * of these takes no time.
  */
+@SuppressWarnings("ReferenceEquality")
 final class ValueList extends AbstractList<Object> implements RandomAccess {
   private final Object[] elements;
   private final int size;

@@ -111,7 +111,7 @@ public final class KeyValue implements Model<String> {
         return begins(text) ? text : false;
       }
 
-      /** If anything got begins with the text, then what follows the text in order does. */
+      /* If anything got begins with the text, then what follows the text in order does. */
       private boolean begins(String text) {
         String following = got.ceiling(text);
         return following != null && following.startsWith(text);

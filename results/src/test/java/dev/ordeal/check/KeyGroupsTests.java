@@ -86,7 +86,7 @@ class KeyGroupsTests {
         calls.addAll(group);
       }
 
-      calls.sort(Comparator.comparing(Call::callIndex));
+      calls.sort(Comparator.comparingLong(Call::callIndex));
       assertThat(calls).isEqualTo(history.calls());
       assertThat(heard).isEqualTo(history.events());
     }

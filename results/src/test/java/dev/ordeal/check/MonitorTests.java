@@ -279,7 +279,7 @@ class MonitorTests {
         } else {
           int top = inside.size() - 1;
           int which = random.nextBoolean() ? top : random.nextInt(top + 1);
-          story.ok(process[client], inside.remove(which));
+          story.ok(process[client], inside.remove(/* index */ which));
         }
         puts[client] = null;
       }

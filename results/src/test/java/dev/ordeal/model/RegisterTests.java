@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Holds the registers to what they do, in every state, for every operation and outcome. */
+@SuppressWarnings("ReferenceEquality")
 class RegisterTests {
   private static final List<Object> VALUES = Arrays.asList(null, 1L, 2L);
   private final Model<Object> model = new CasRegister();

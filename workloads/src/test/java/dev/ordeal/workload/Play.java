@@ -23,7 +23,7 @@ final class Play {
   private final int[] processes;
   private final BitSet free = new BitSet();
   private final PriorityQueue<Pending> pending =
-      new PriorityQueue<>(Comparator.comparingLong(Pending::at).thenComparing(Pending::order));
+      new PriorityQueue<>(Comparator.comparingLong(Pending::at).thenComparingLong(Pending::order));
   private final List<Event> events = new ArrayList<>();
   private Generator generator;
   private long now;

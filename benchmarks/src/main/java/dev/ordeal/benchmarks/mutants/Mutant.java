@@ -41,7 +41,7 @@ record Mutant(String name, String mistake, List<Edit> edits) {
     try (URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
       for (String type : edited) {
         // Reflection links the class without running its static initializer.
-        var unused = loader.loadClass(type).getDeclaredConstructors();
+        var _ = loader.loadClass(type).getDeclaredConstructors();
       }
     } catch (ClassNotFoundException | LinkageError e) {
       throw new IllegalArgumentException(

@@ -20,6 +20,7 @@ import java.util.prefs.Preferences;
 import javax.imageio.ImageIO;
 
 /** The programs that {@link ImageJavaTests} runs in a container. */
+@SuppressWarnings("restricted")
 public final class ImageProgram {
   private static final boolean IS_HOSTED =
       ClassLoader.getSystemClassLoader() instanceof URLClassLoader;

@@ -163,15 +163,13 @@ class NightRunnerTests {
     NightPlan plan = plan("{budget: 1h, matrix: [{environments: [sim], seeds: 5}]}");
     NightRunner.Runner crashing =
         (trial, listener) -> {
-          switch (heard.size()) {
+          return switch (heard.size()) {
             case 0 -> throw new IllegalStateException("a bug of ours");
             case 1 -> throw new StackOverflowError();
             case 2 -> throw new TrialException(TrialException.Kind.NEVER_READY, "never ready");
             case 3 -> throw new TrialException(TrialException.Kind.FAILED, "disk full\nmore");
-            default -> {
-              return result(trial, new Verdict.Unknown("gave up"));
-            }
-          }
+            default -> result(trial, new Verdict.Unknown("gave up"));
+          };
         };
 
     List<TrialOutcome> outcomes = run(plan, crashing);

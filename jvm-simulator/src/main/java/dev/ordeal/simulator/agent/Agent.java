@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /** Prepares a JVM for simulations; the JVM calls it before {@code main}. */
+@SuppressWarnings("ReferenceEquality")
 public final class Agent {
   private static final int EXIT_FAILED = 255;
 

@@ -14,6 +14,7 @@ import java.util.Properties;
 import javax.management.MBeanServer;
 
 /** What each process has for itself: properties, standard output, its own end. */
+@SuppressWarnings("ReferenceEquality")
 public final class SystemHooks {
   private static final long MEMORY = 1L << 30;
 

@@ -10,6 +10,7 @@ import java.util.List;
  *
  * <p>No lambdas here: the JDK may ask while it links one.
  */
+@SuppressWarnings("ReferenceEquality")
 public enum HashKind {
   /**
    * It gets the JVM's, which is 1. Such objects outlive their process, as keys of the JDK's tables

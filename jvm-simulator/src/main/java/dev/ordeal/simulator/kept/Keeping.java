@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * Decides whether a process gets the classes of its host's last one. They are kept only during
  * {@link #run}, and not for programs that do what cannot be undone for the next process.
  */
+@SuppressWarnings("ReferenceEquality")
 public final class Keeping {
   private static final Map<String, KeptClasses> BY_HOST = new HashMap<>();
 

@@ -154,37 +154,43 @@ final class ContainerMounts {
       throw new IOException(
           "nothing can be mounted at " + mount.path() + "; name a path below the root");
     }
-    if (mount instanceof Mount.OfVolume given) {
-      Optional<Path> unmounted =
-          given.volume().source().filter(any -> given.volume().layer().isEmpty());
-      if (!given.readOnly()
-          && unmounted.isPresent()
-          && LowerFiles.changesUser(unmounted.get(), user)) {
-        notes.add(
-            "unlike on Docker for Linux, your files at %s belong to the container's user"
-                .formatted(seen));
+    switch (mount) {
+      case Mount.OfVolume given -> {
+        Optional<Path> unmounted =
+            given.volume().source().filter(any -> given.volume().layer().isEmpty());
+        if (!given.readOnly()
+            && unmounted.isPresent()
+            && LowerFiles.changesUser(unmounted.get(), user)) {
+          notes.add(
+              "unlike on Docker for Linux, your files at %s belong to the container's user"
+                  .formatted(seen));
+        }
+        attach(paths, seen, layerOf(given.volume(), seen, user), given.readOnly());
       }
-      attach(paths, seen, layerOf(given.volume(), seen, user), given.readOnly());
-    } else if (mount instanceof Mount.HostFolder given) {
-      RealPath folder = new RealPath(RealPath.Area.DISK, "./" + given.name());
-      paths.makeMountPoint(seen, true);
-      table.add(seen, folder, AttributeCalls.DEVICE, false);
-      hostFolders.put(folder, user);
-    } else if (mount instanceof Mount.Lines given) {
-      paths.makeMountPoint(seen, false);
-      RealPath name = table.addInMemory(seen);
-      texts.put(name, () -> "");
-      lineReaders.put(name, given.reader());
-    } else if (mount instanceof Mount.Tmpfs given) {
-      paths.makeMountPoint(seen, true);
-      inMemory.put(
-          table.addInMemory(seen),
-          new Permissions(Inode.S_IFDIR | (given.mode() & Inode.PERMISSIONS), given.owner()));
-    } else {
-      paths.makeMountPoint(seen, false);
-      RealPath name = table.addInMemory(seen);
-      texts.put(name, () -> "");
-      sockets.add(name);
+      case Mount.HostFolder given -> {
+        RealPath folder = new RealPath(RealPath.Area.DISK, "./" + given.name());
+        paths.makeMountPoint(seen, true);
+        table.add(seen, folder, AttributeCalls.DEVICE, false);
+        hostFolders.put(folder, user);
+      }
+      case Mount.Lines given -> {
+        paths.makeMountPoint(seen, false);
+        RealPath name = table.addInMemory(seen);
+        texts.put(name, () -> "");
+        lineReaders.put(name, given.reader());
+      }
+      case Mount.Tmpfs given -> {
+        paths.makeMountPoint(seen, true);
+        inMemory.put(
+            table.addInMemory(seen),
+            new Permissions(Inode.S_IFDIR | (given.mode() & Inode.PERMISSIONS), given.owner()));
+      }
+      default -> {
+        paths.makeMountPoint(seen, false);
+        RealPath name = table.addInMemory(seen);
+        texts.put(name, () -> "");
+        sockets.add(name);
+      }
     }
   }
 

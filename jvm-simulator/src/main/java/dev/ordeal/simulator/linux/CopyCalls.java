@@ -10,6 +10,7 @@ import java.io.IOException;
  * Calls that copy from a file. The data passes through the simulation, so that the disk and the
  * network see ordinary writes.
  */
+@SuppressWarnings("ReferenceEquality")
 final class CopyCalls {
   private CopyCalls() {}
 

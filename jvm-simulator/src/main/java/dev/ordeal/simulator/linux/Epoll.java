@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** An instance of epoll(7). */
+@SuppressWarnings("ReferenceEquality")
 final class Epoll extends Pollable {
   static final int EVENT_BYTES = Cpu.CURRENT.abi().epollEventBytes();
   private static final int DATA = EVENT_BYTES - Long.BYTES;

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  *
  * <p>This type is internal.
  */
+@SuppressWarnings("ReferenceEquality")
 public final class JavaSignals {
   private static final List<Integer> SHUTDOWN =
       List.of(Signal.SIGHUP, Signal.SIGINT, Signal.SIGTERM);

@@ -85,7 +85,7 @@ final class OpenFolder extends OpenFile {
       List<Entry> all = new ArrayList<>();
       DOTS.forEach(name -> all.add(new Entry(name, inode.number, Inode.S_IFDIR)));
       folder.entries().get().forEach((name, file) -> all.add(new Entry(name, 1, file.type())));
-      all.subList(DOTS.size(), all.size()).sort(Comparator.comparing(OpenFolder::digits));
+      all.subList(DOTS.size(), all.size()).sort(Comparator.comparingInt(OpenFolder::digits));
       return all;
     }
     if (inode.name.area() == RealPath.Area.GENERATED) {

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * class: if they ran inside the JVM's own transformer call, the classes that they load would not be
  * simulated.
  */
+@SuppressWarnings("ReferenceEquality")
 public final class Agents {
   private static volatile Instrumentation ofJvm;
 

@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
  * What a file held at some moment, in blocks. Blocks that did not change are shared with an earlier
  * content, because servers force large logs thousands of times and append little each time.
  */
+@SuppressWarnings("ReferenceEquality")
 final class FileContent {
   static final FileContent NOTHING = new FileContent(List.of());
 

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * The last exception of a process. Logging libraries format stack traces themselves, so it is read
  * from the output: the name of a class and a message, and then frames.
  */
+@SuppressWarnings("ReferenceEquality")
 public final class LastException {
   private static final String CAUSE = "Caused by: ";
   private static final Pattern FRAME = Pattern.compile("\\s+at \\S+\\(.*");

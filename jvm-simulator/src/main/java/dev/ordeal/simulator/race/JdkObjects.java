@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Knows which objects of the JDK have state, and within which of them a thread can stop. */
+@SuppressWarnings("ReferenceEquality")
 public final class JdkObjects {
   private static final Pattern WITH_STATE =
       Pattern.compile(

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * Finds the conflicts of a simulation. It never asks an object for its hash code, which the program
  * would notice. Instead it remembers the last few objects of each kind.
  */
+@SuppressWarnings("ReferenceEquality")
 final class Sharing {
   private static final int OBJECTS_OF_KIND = 32;
   private static final int USES_OF_OBJECT = 24;

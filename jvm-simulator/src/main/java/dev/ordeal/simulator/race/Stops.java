@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Stops threads, lets them go on, and says what others did meanwhile. */
+@SuppressWarnings("ReferenceEquality")
 final class Stops {
   private static final int NAMED_PLACES = 3;
 

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Hears of the places that the threads of one simulation pass, and carries out its switches. */
+@SuppressWarnings("ReferenceEquality")
 public final class Switcher {
   /** What it does besides the given switches. */
   public enum Mode {

@@ -7,6 +7,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** What {@link Sharing} knows of a thread. */
+@SuppressWarnings("ReferenceEquality")
 final class ThreadState {
   private static final Object[] NONE = {};
 

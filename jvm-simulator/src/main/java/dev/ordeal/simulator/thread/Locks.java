@@ -15,6 +15,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * @param wanted the monitor that it waits for; null for a lock of {@code java.util.concurrent}
  * @param owner who holds such a lock; null for a monitor, and for a lock that only readers hold
  */
+@SuppressWarnings("ReferenceEquality")
 record Locks(SimulatedThread thread, Object wanted, Thread owner, List<Object> monitors) {
   private static final String SNAPSHOT = "jdk.internal.vm.ThreadSnapshot";
 

@@ -23,6 +23,7 @@ import java.util.function.Predicate;
  * <p>A step lets one thread run until it blocks, yields or ends. The seed decides which one. Time
  * passes only between steps, and when a program looks at the clock.
  */
+@SuppressWarnings("ReferenceEquality")
 public final class ThreadLoop {
   /** A step takes a little time, so that a program cannot do endless work in no time. */
   private static final long STEP_NANOS = 100;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /** The timers that are still to run. */
+@SuppressWarnings("ReferenceEquality")
 final class Timers {
   private static final int FEW = 1_000;
 

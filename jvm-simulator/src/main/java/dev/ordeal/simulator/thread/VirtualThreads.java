@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
  * Reaches the parts of {@code java.lang.VirtualThread} that the JDK keeps to itself: a scheduler of
  * one's own, and the list of threads whose monitors came free. Written for JDK 25.
  */
+@SuppressWarnings("ReferenceEquality")
 final class VirtualThreads {
   private static final Class<?> TYPE;
   private static final Constructor<?> BUILDER;

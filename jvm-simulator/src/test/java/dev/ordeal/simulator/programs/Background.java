@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
  * Runs a timer and a thread pool, which the JDK would stop once they are unreachable. Also installs
  * a signal handler and refers to a public method; the JVM would keep both in memory.
  */
+@SuppressWarnings("ReferenceEquality")
 public final class Background {
   private static final int PERIOD_MILLIS = 10;
 

@@ -26,6 +26,7 @@ import javax.management.ObjectName;
 import javax.security.auth.Subject;
 
 /** Prints the effects of its command line. It is also a Java agent. */
+@SuppressWarnings("ReferenceEquality")
 public final class Command {
   /** The class whose string constant the agent replaces. */
   static final class Changed {

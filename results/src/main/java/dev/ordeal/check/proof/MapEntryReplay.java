@@ -34,35 +34,33 @@ final class MapEntryReplay implements Replay {
   public boolean apply(Call call) {
     Object argument = call.operation().value();
     boolean known = Replay.isResultKnown(call);
-    switch (call.operation().f()) {
-      case "get" -> {
-        return !known || Objects.equals(call.result(), value);
-      }
+    return switch (call.operation().f()) {
+      case "get" -> !known || Objects.equals(call.result(), value);
       case "put-if-absent" -> {
         boolean absent = value == null;
         boolean truth = call.result() instanceof Boolean;
         if (known && !Objects.equals(call.result(), truth ? (Object) absent : value)) {
-          return false;
+          yield false;
         }
         value = absent ? argument : value;
-        return true;
+        yield true;
       }
       case "replace", "cas" -> {
         List<?> pair = (List<?>) argument;
         if (!Objects.equals(value, pair.get(0))) {
-          return false;
+          yield false;
         }
         value = pair.get(1);
-        return true;
+        yield true;
       }
       default -> {
         if (answersOld && known && !Objects.equals(call.result(), value)) {
-          return false;
+          yield false;
         }
         value = call.operation().f().equals("put") ? argument : null;
-        return true;
+        yield true;
       }
-    }
+    };
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Says whether one transaction must come before another one at a level, for a given reason. */
+@SuppressWarnings("ReferenceEquality")
 final class StepRules {
   private final PlainTransactions transactions;
   private final LevelRules level;

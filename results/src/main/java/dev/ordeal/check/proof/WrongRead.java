@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Checks the claim that a read is wrong by itself. */
+@SuppressWarnings("ReferenceEquality")
 final class WrongRead {
   private final PlainTransactions transactions;
   private final LevelRules level;

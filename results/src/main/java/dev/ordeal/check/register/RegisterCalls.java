@@ -141,16 +141,15 @@ public final class RegisterCalls {
     }
     int found = NONE;
     int left = NONE;
-    if (function == READ) {
-      found = known ? number(judged.result(call)) : NONE;
-    } else if (function == WRITE) {
-      left = number(argument);
-    } else if (function == DELETE) {
-      left = number(Values.NOTHING);
-    } else {
-      found = number(judged.values().first(argument));
-      left = number(judged.values().second(argument));
-      left = left == found ? NONE : left;
+    switch (function) {
+      case READ -> found = known ? number(judged.result(call)) : NONE;
+      case WRITE -> left = number(argument);
+      case DELETE -> left = number(Values.NOTHING);
+      default -> {
+        found = number(judged.values().first(argument));
+        left = number(judged.values().second(argument));
+        left = left == found ? NONE : left;
+      }
     }
     if (left == NONE && !known) {
       return;

@@ -114,7 +114,7 @@ final class OrderChoices {
     }
     for (int i = 0; i < impossible.size() && !exhausted(); i++) {
       List<Integer> fewer = new ArrayList<>(needed);
-      fewer.remove((Integer) i);
+      fewer.remove(/* element */ (Integer) i);
       if (!solve(new HashMap<>(), fewer.stream().map(impossible::get).toList())) {
         needed = fewer;
       }

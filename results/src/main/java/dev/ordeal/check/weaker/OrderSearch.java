@@ -139,7 +139,7 @@ final class OrderSearch<S> {
       int next = tried.get(depth);
       if (next == here.length) {
         choices.remove(depth);
-        tried.remove(depth);
+        tried.remove(/* index */ depth);
         if (!path.isEmpty()) {
           undo();
         }

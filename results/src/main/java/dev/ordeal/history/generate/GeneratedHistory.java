@@ -17,6 +17,7 @@ import java.util.Random;
  * a real object at one moment between its invocation and its return. An operation with an unknown
  * outcome may take effect later or never.
  */
+@SuppressWarnings("ReferenceEquality")
 public final class GeneratedHistory {
   private static final int NODES = 5;
   private static final int LATE_ONE_IN = 8;

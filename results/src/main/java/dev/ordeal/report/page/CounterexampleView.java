@@ -135,11 +135,11 @@ record CounterexampleView(
           .sorted(
               Comparator.comparing((ReportedOperation each) -> !each.equals(error))
                   .thenComparing(each -> roles.get(each).isEmpty())
-                  .thenComparing(each -> Math.abs(each.callNanos() - error.callNanos())))
+                  .thenComparingLong(each -> Math.abs(each.callNanos() - error.callNanos())))
           .limit(max)
           .sorted(
               Comparator.comparingLong(ReportedOperation::callNanos)
-                  .thenComparing(ReportedOperation::callIndex))
+                  .thenComparingLong(ReportedOperation::callIndex))
           .toList();
     }
 

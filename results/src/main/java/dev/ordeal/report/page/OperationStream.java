@@ -142,18 +142,21 @@ final class OperationStream {
   }
 
   private void value(Object value) throws IOException {
-    if (value == null) {
-      number(0);
-    } else if (value instanceof Long whole) {
-      number(1);
-      number((whole << 1) ^ (whole >> 63));
-    } else if (value instanceof List<?> pair && pair.size() == 2) {
-      number(3);
-      value(pair.get(0));
-      value(pair.get(1));
-    } else {
-      number(2);
-      bytes(JSON.writeValueAsString(value));
+    switch (value) {
+      case Long whole -> {
+        number(1);
+        number((whole << 1) ^ (whole >> 63));
+      }
+      case List<?> pair when pair.size() == 2 -> {
+        number(3);
+        value(pair.get(0));
+        value(pair.get(1));
+      }
+      case null -> number(0);
+      default -> {
+        number(2);
+        bytes(JSON.writeValueAsString(value));
+      }
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /** A process that replaces Knossos and misbehaves as its arguments say. */
+@SuppressWarnings("LoopConditionChecker")
 final class FakeChild {
   /** Longer than any test waits, but finite in case the process is not killed. */
   private static final long LONG_MILLIS = 300_000;

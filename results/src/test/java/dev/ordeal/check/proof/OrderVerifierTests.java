@@ -120,20 +120,20 @@ class OrderVerifierTests {
     int at = random.nextInt(order.size());
     switch (random.nextInt(6)) {
       case 0 -> {
-        order.remove(at);
-        points.remove(at);
+        order.remove(/* index */ at);
+        points.remove(/* index */ at);
       }
       case 1 -> {
         order.add(at, order.get(at));
         points.add(at, points.get(at));
       }
-      case 2 -> order.add(random.nextInt(order.size()), order.remove(at));
+      case 2 -> order.add(random.nextInt(order.size()), order.remove(/* index */ at));
       case 3 -> order.set(at, order.get(at) + random.nextInt(3) - 1);
       case 4 -> points.set(at, points.get(at) + random.nextInt(5) - 2);
       default -> {
         int to = random.nextInt(order.size());
-        order.add(to, order.remove(at));
-        points.add(to, points.remove(at));
+        order.add(to, order.remove(/* index */ at));
+        points.add(to, points.remove(/* index */ at));
       }
     }
     changed.set(which, new Proof.KeyOrder(key.key(), array(order), array(points)));

@@ -48,7 +48,7 @@ public final class RandomTransactions {
     for (int begun = 0; begun < transactions || !open.isEmpty(); ) {
       boolean begin = begun < transactions && !free.isEmpty() && random.nextInt(5) < 3;
       if (begin || open.isEmpty()) {
-        int process = free.remove(random.nextInt(free.size()));
+        int process = free.remove(/* index */ random.nextInt(free.size()));
         List<List<Object>> asked = operations(keys);
         Map<String, Integer> snapshot = new HashMap<>();
         states.forEach((key, all) -> snapshot.put(key, all.size() - 1));

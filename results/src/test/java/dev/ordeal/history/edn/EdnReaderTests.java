@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Holds the EDN reader to the notation, to what is written, and to clear words for the rest. */
+@SuppressWarnings("ReferenceEquality")
 class EdnReaderTests {
   private static List<Object> read(String text) throws IOException {
     EdnReader edn = new EdnReader(new StringReader(text));

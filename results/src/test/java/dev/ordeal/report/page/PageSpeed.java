@@ -83,6 +83,7 @@ final class PageSpeed {
         + "; requestAnimationFrame(frame); } requestAnimationFrame(frame); })";
   }
 
+  @SuppressWarnings("AnnotateFormatMethod")
   private static void say(String format, Object... values) {
     System.out.println(String.format(Locale.ROOT, format, values));
   }

@@ -25,15 +25,16 @@ final class JoinedZooKeeper extends JoinedTarget {
   private boolean mayCreate(ClientView view) throws IOException {
     try (Session session = new Session(view.address(ZooKeeperTarget.CLIENT), Writes.SINGLE)) {
       Code code = session.create("/" + runName(), "").toCompletableFuture().join().code();
-      switch (code) {
-        case OK, NODEEXISTS -> admitted = true;
-        case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
-            throw new IOException(
-                RefusedLogin.error(
-                    code
-                        + "; this client cannot log in, so let anyone create znodes below / or write a target file"));
-        default -> throw new IOException("it cannot create a znode: " + code);
-      }
+      admitted =
+          switch (code) {
+            case OK, NODEEXISTS -> true;
+            case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
+                throw new IOException(
+                    RefusedLogin.error(
+                        code
+                            + "; this client cannot log in, so let anyone create znodes below / or write a target file"));
+            default -> throw new IOException("it cannot create a znode: " + code);
+          };
       return true;
     }
   }

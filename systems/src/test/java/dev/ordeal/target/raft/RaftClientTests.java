@@ -43,7 +43,7 @@ class RaftClientTests {
   }
 
   private static Completion invoke(int port, Operation operation) throws Exception {
-    try (Client client = new RaftClient(unused -> null, new HostPort("127.0.0.1", port), "read")) {
+    try (Client client = new RaftClient(_ -> null, new HostPort("127.0.0.1", port), "read")) {
       return client.invoke(operation).toCompletableFuture().get(1, TimeUnit.MINUTES);
     }
   }

@@ -32,22 +32,15 @@ public final class CanonicalJson {
   }
 
   private static void write(StringBuilder out, Object value) {
-    if (value instanceof Map<?, ?> map) {
-      writeObject(out, map);
-    } else if (value instanceof Iterable<?> elements) {
-      writeArray(out, elements);
-    } else if (value instanceof String text) {
-      writeText(out, text);
-    } else if (value instanceof BigDecimal number) {
-      out.append(number(number));
-    } else if (value instanceof Long || value instanceof Integer || value instanceof Boolean) {
-      out.append(value);
-    } else if (value instanceof JsonNull) {
-      out.append("null");
-    } else if (value instanceof RawJson raw) {
-      out.append(raw.text());
-    } else {
-      throw new IllegalArgumentException("no JSON form for " + value);
+    switch (value) {
+      case Map<?, ?> map -> writeObject(out, map);
+      case Iterable<?> elements -> writeArray(out, elements);
+      case String text -> writeText(out, text);
+      case BigDecimal number -> out.append(number(number));
+      case Long _, Integer _, Boolean _ -> out.append(value);
+      case JsonNull _ -> out.append("null");
+      case RawJson raw -> out.append(raw.text());
+      case null, default -> throw new IllegalArgumentException("no JSON form for " + value);
     }
   }
 

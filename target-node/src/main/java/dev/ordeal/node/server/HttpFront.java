@@ -8,9 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObjectAggregator;
@@ -29,6 +27,8 @@ import java.util.concurrent.TimeUnit;
  */
 // The handlers of Netty learn of every failure, so its futures need no check.
 @SuppressWarnings("FutureReturnValueIgnored")
+@SuppressWarnings(
+    "deprecation") // A user's project may bring Netty 4.1, which has only NioEventLoopGroup.
 final class HttpFront implements Closeable {
 
   private static final int BACKLOG = 256;
@@ -37,15 +37,13 @@ final class HttpFront implements Closeable {
   private static final long DRAIN_MILLIS = 500;
   private static final long END_MILLIS = 2000;
 
-  private final EventLoopGroup thread;
+  private final NioEventLoopGroup thread;
   private final HttpConnections connections = new HttpConnections();
   private Channel listener;
   private volatile HttpCall.Handler handler;
 
   private HttpFront(String name) {
-    thread =
-        new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory("http-" + name, true), NioIoHandler.newFactory());
+    thread = new NioEventLoopGroup(1, new DefaultThreadFactory("http-" + name, true));
   }
 
   /**

@@ -162,19 +162,19 @@ final class ExploredNode {
       idle();
     }
     clock++;
-    if (event instanceof Event.Delivery delivery) {
-      step(new Input.Received(delivery.from(), delivery.message()));
-    } else if (event instanceof Event.Write write) {
-      submit(Request.of(Command.of(new Op.Write("k", Integer.toString(write.value())))));
-    } else if (event instanceof Event.Shrink) {
-      String other = Instance.MEMBERS.get(name.equals(Instance.MEMBERS.get(0)) ? 1 : 0);
-      step(new Input.Received(other, new Message.RingNews(1, List.of(name))));
-      clock += LONGER_THAN_A_REBALANCING;
-      step(new Input.Tick());
-      clock++;
-      step(new Input.Tick());
-    } else {
-      step(new Input.Tick());
+    switch (event) {
+      case Event.Delivery delivery -> step(new Input.Received(delivery.from(), delivery.message()));
+      case Event.Write write ->
+          submit(Request.of(Command.of(new Op.Write("k", Integer.toString(write.value())))));
+      case Event.Shrink _ -> {
+        String other = Instance.MEMBERS.get(name.equals(Instance.MEMBERS.get(0)) ? 1 : 0);
+        step(new Input.Received(other, new Message.RingNews(1, List.of(name))));
+        clock += LONGER_THAN_A_REBALANCING;
+        step(new Input.Tick());
+        clock++;
+        step(new Input.Tick());
+      }
+      default -> step(new Input.Tick());
     }
   }
 

@@ -27,9 +27,7 @@ public final class Leaders {
         .forEach(belief ->
             belief.forEach((group, leader) -> {
               if (living.contains(leader)) {
-                votes
-                    .computeIfAbsent(group, unused -> new TreeMap<>())
-                    .merge(leader, 1, Integer::sum);
+                votes.computeIfAbsent(group, _ -> new TreeMap<>()).merge(leader, 1, Integer::sum);
               }
             }));
     Map<String, String> leaders = new TreeMap<>();

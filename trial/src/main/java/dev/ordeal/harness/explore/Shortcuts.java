@@ -33,7 +33,7 @@ public final class Shortcuts {
 
   /** A pass rests on valid runs. */
   private static final Comparator<Sample> MOST_RELEVANT =
-      Comparator.comparing(Sample::isValid).thenComparing(sample -> sample.used().size());
+      Comparator.comparing(Sample::isValid).thenComparingInt(sample -> sample.used().size());
 
   private static final Comparator<Sample> CHEAPEST =
       MOST_RELEVANT.thenComparingDouble(sample -> -price(sample));

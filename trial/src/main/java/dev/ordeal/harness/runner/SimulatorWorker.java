@@ -82,16 +82,14 @@ final class SimulatorWorker implements AutoCloseable {
   }
 
   private boolean tell(Message message, TrialListener listener) {
-    if (message instanceof WorkerChannel.Progressed each) {
-      listener.progress(each.progress());
-    } else if (message instanceof WorkerChannel.Said each) {
-      listener.said(each.line());
-    } else if (message instanceof WorkerChannel.Began each) {
-      listener.began(each.environmentNanos());
-    } else if (message instanceof WorkerChannel.UsedUp) {
-      usedUp = true;
-    } else {
-      return false;
+    switch (message) {
+      case WorkerChannel.Progressed each -> listener.progress(each.progress());
+      case WorkerChannel.Said each -> listener.said(each.line());
+      case WorkerChannel.Began each -> listener.began(each.environmentNanos());
+      case WorkerChannel.UsedUp _ -> usedUp = true;
+      default -> {
+        return false;
+      }
     }
     return true;
   }

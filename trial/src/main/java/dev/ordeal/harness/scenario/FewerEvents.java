@@ -56,7 +56,7 @@ final class FewerEvents {
     List<Integer> open = new ArrayList<>(injections(scenario));
     scenario.injections().stream()
         .filter(TimedSchedule.End.class::isInstance)
-        .forEach(each -> open.remove((Integer) each.number()));
+        .forEach(each -> open.remove(/* element */ (Integer) each.number()));
     open.forEach(number -> injections.add(new TimedSchedule.End(nanos, number)));
     return scenario.with(scenario.operations(), injections);
   }

@@ -80,7 +80,7 @@ record TimedForm(Scenario scenario) implements ScenarioForm {
       timedLines(rest).forEach(missing::remove);
       all.add(new Scenario.Shorter(missing.get(0), rest));
     }
-    all.sort(Comparator.comparing(rest -> lines.indexOf(rest.removed())));
+    all.sort(Comparator.comparingInt(rest -> lines.indexOf(rest.removed())));
     return all;
   }
 

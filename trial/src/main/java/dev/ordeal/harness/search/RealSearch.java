@@ -233,19 +233,18 @@ final class RealSearch {
   }
 
   private void carryOut(Command command) {
-    if (command instanceof Command.Say say) {
-      progress.say(say.words());
-    } else if (command instanceof Command.Show show) {
-      progress.understood(show.diagnosis(), show.isConfirmed());
-
-    } else if (command instanceof Command.Fill fill) {
-      progress.filled(fill.cell());
-    } else if (command instanceof Command.Settle settle) {
-      list(settle.question());
-      isSaved = false;
-    } else {
-      isSaved = false;
-      saveIfDue();
+    switch (command) {
+      case Command.Say say -> progress.say(say.words());
+      case Command.Show show -> progress.understood(show.diagnosis(), show.isConfirmed());
+      case Command.Fill fill -> progress.filled(fill.cell());
+      case Command.Settle settle -> {
+        list(settle.question());
+        isSaved = false;
+      }
+      default -> {
+        isSaved = false;
+        saveIfDue();
+      }
     }
   }
 

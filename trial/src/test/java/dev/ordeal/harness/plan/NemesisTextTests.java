@@ -25,19 +25,25 @@ class NemesisTextTests {
     long now = 0;
     while (true) {
       NemesisStep turn = schedule.next(now);
-      if (turn instanceof NemesisStep.Later later) {
-        assertThat(later.atNanos()).isGreaterThan(now);
-        now = later.atNanos();
-        schedule = later.rest();
-      } else if (turn instanceof NemesisStep.Begin begin) {
-        turns.add(
-            "%d ms begin %d %s".formatted(now / 1_000_000, begin.number(), begin.fault().family()));
-        schedule = begin.rest();
-      } else if (turn instanceof NemesisStep.End end) {
-        turns.add("%d ms end %d".formatted(now / 1_000_000, end.number()));
-        schedule = end.rest();
-      } else {
-        return turns;
+      switch (turn) {
+        case NemesisStep.Later later -> {
+          assertThat(later.atNanos()).isGreaterThan(now);
+          now = later.atNanos();
+          schedule = later.rest();
+        }
+        case NemesisStep.Begin begin -> {
+          turns.add(
+              "%d ms begin %d %s"
+                  .formatted(now / 1_000_000, begin.number(), begin.fault().family()));
+          schedule = begin.rest();
+        }
+        case NemesisStep.End end -> {
+          turns.add("%d ms end %d".formatted(now / 1_000_000, end.number()));
+          schedule = end.rest();
+        }
+        default -> {
+          return turns;
+        }
       }
     }
   }

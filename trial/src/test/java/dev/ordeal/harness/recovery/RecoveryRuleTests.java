@@ -91,15 +91,16 @@ class RecoveryRuleTests {
                     output.apply(this),
                     exits.apply(this)));
         now += run;
-        if (next instanceof Rule.Done done) {
-          return done.result();
-        } else if (next instanceof Rule.RunAt later) {
-          now = Math.max(now, later.nanos());
-        } else if (next instanceof Rule.Restart restart) {
-          restartedAt.put(restart.service(), now);
-        } else {
-          faultAt = now;
-          restartedAt.clear();
+        switch (next) {
+          case Rule.Done done -> {
+            return done.result();
+          }
+          case Rule.RunAt later -> now = Math.max(now, later.nanos());
+          case Rule.Restart restart -> restartedAt.put(restart.service(), now);
+          default -> {
+            faultAt = now;
+            restartedAt.clear();
+          }
         }
       }
     }

@@ -47,7 +47,7 @@ record Installation(Kubectl kubectl, PodWaits waits, Duration limit, LaunchProgr
     for (Manifest hook :
         hooks.stream()
             .sorted(
-                Comparator.comparing(Manifest::weight)
+                Comparator.comparingInt(Manifest::weight)
                     .thenComparing(each -> !each.podSpec().isMissingNode())
                     .thenComparing(Manifest::name))
             .toList()) {

@@ -230,7 +230,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
     Instant zero = Instant.now().minusNanos(loop.now());
     return named(service).stream()
         .flatMap(workload -> TimedLog.entries(logs.read(workload), zero))
-        .sorted(Comparator.comparing(LogEntry::nanos))
+        .sorted(Comparator.comparingLong(LogEntry::nanos))
         .toList();
   }
 

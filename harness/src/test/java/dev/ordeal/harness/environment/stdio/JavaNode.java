@@ -101,7 +101,7 @@ final class JavaNode {
         nodes = (List<String>) body.get("node_ids");
         reply(message, Map.of());
         if (workload.equals("g-set")) {
-          ScheduledFuture<?> unused =
+          ScheduledFuture<?> _ =
               Executors.newScheduledThreadPool(2)
                   .scheduleWithFixedDelay(
                       this::gossip, GOSSIP_MILLIS, GOSSIP_MILLIS, TimeUnit.MILLISECONDS);

@@ -74,6 +74,7 @@ final class Encoding {
   }
 
   /** Writes an object of the library, a text, a number, a flag, or a collection of those. */
+  @SuppressWarnings("IfChainToSwitch") // A switch on types would generate a class in every node.
   static void write(Object object, DataOutput out) throws IOException {
     if (object == null) {
       out.writeByte('0');

@@ -204,39 +204,44 @@ final class RecoveryCheck {
   /** Takes any other step that runs the tests. */
   void take(WalkStep step) {
     Patience patience = coordinator.patience();
-    if (step instanceof WalkStep.WatchSuite watch) {
-      goOn(watch(watch, patience == Patience.BRIEF), Patience.FULL);
-    } else if (step instanceof WalkStep.LearnCalls) {
-      coordinator.tell(
-          new CopyEvent.Learned(beginCalls().learn(), calls.orElseThrow().overlaps().map()));
-    } else if (step instanceof WalkStep.LearnStart start) {
-      coordinator.tell(new CopyEvent.LearnedStart(beginCalls().learnStart(start.service())));
-      goOn(
-          judge(RecoveryResult.of(Outcome.RECOVERED, "The calls of its start are known.")),
-          patience);
-    } else if (step instanceof WalkStep.BreakCall broken) {
-      items.filter(any -> brokenCall().isEmpty()).ifPresent(ItemClients::forget);
-      calls
-          .orElseThrow()
-          .take(
-              broken, patience == Patience.FIRST_LOOK ? Duration.ZERO : limit(), coordinator::tell);
-    } else if (step instanceof WalkStep.Act act) {
-      Observation command = runs.act(act.name());
-      if (command.testError().isPresent()) {
-        throw new NoVerdict(ActionRun.ofFailure(command));
+    switch (step) {
+      case WalkStep.WatchSuite watch ->
+          goOn(watch(watch, patience == Patience.BRIEF), Patience.FULL);
+      case WalkStep.LearnCalls _ ->
+          coordinator.tell(
+              new CopyEvent.Learned(beginCalls().learn(), calls.orElseThrow().overlaps().map()));
+      case WalkStep.LearnStart start -> {
+        coordinator.tell(new CopyEvent.LearnedStart(beginCalls().learnStart(start.service())));
+        goOn(
+            judge(RecoveryResult.of(Outcome.RECOVERED, "The calls of its start are known.")),
+            patience);
       }
-      evidence.acted(command);
-    } else if (step instanceof WalkStep.Overlap overlap) {
-      overlap(overlap, patience);
-    } else if (step instanceof WalkStep.AwaitSuite) {
-      goOn(awaitRecovery(patience), patience);
-    } else {
-      if (evidence.hasNewFaults()) {
-        goOn(awaitRecovery(Patience.FULL), Patience.FULL);
+      case WalkStep.BreakCall broken -> {
+        items.filter(any -> brokenCall().isEmpty()).ifPresent(ItemClients::forget);
+        calls
+            .orElseThrow()
+            .take(
+                broken,
+                patience == Patience.FIRST_LOOK ? Duration.ZERO : limit(),
+                coordinator::tell);
       }
-      if (!isOver) {
-        source.stop();
-        record(judge(runs.runWhileDown()));
+      case WalkStep.Act act -> {
+        Observation command = runs.act(act.name());
+        if (command.testError().isPresent()) {
+          throw new NoVerdict(ActionRun.ofFailure(command));
+        }
+        evidence.acted(command);
+      }
+      case WalkStep.Overlap overlap -> overlap(overlap, patience);
+      case WalkStep.AwaitSuite _ -> goOn(awaitRecovery(patience), patience);
+      default -> {
+        if (evidence.hasNewFaults()) {
+          goOn(awaitRecovery(Patience.FULL), Patience.FULL);
+        }
+        if (!isOver) {
+          source.stop();
+          record(judge(runs.runWhileDown()));
+        }
       }
     }
   }
@@ -409,20 +414,23 @@ final class RecoveryCheck {
         isExplained = isExplained || tellLikelyFailure(recovery);
         recovery.stuckService().map(CopyEvent.FoundStuck::new).ifPresent(coordinator::tell);
       }
-      if (next instanceof Rule.Done done) {
-        return done.result();
-      } else if (next instanceof Rule.RunAt later) {
-        copy.sleepUntil(later.nanos());
-        if (rule instanceof RecoveryRule recovery && !run.isGood()) {
-          traffic.awaitAnswers(recovery.nextDecisionNanos());
-          urgency = recovery.urgencyAt(copy.now());
+      switch (next) {
+        case Rule.Done done -> {
+          return done.result();
         }
-      } else if (next instanceof Rule.Restart restart) {
-        brokenCall().map(CallBreaker::openConnections).ifPresent(evidence::leftOpen);
-        moments.repair(restart.service());
-        urgency = Urgency.HIGH;
-      } else {
-        moments.repeat(evidence.newSteps());
+        case Rule.RunAt later -> {
+          copy.sleepUntil(later.nanos());
+          if (rule instanceof RecoveryRule recovery && !run.isGood()) {
+            traffic.awaitAnswers(recovery.nextDecisionNanos());
+            urgency = recovery.urgencyAt(copy.now());
+          }
+        }
+        case Rule.Restart restart -> {
+          brokenCall().map(CallBreaker::openConnections).ifPresent(evidence::leftOpen);
+          moments.repair(restart.service());
+          urgency = Urgency.HIGH;
+        }
+        default -> moments.repeat(evidence.newSteps());
       }
     }
   }

@@ -339,19 +339,18 @@ public class FaultInjector {
 
   /** Injects the fault of a step. */
   public void inject(WalkStep fault, Runnable then) {
-    if (fault instanceof WalkStep.Out out) {
-      out(out, then);
-    } else if (fault instanceof WalkStep.Slow slow) {
-      slow(slow, then);
-    } else if (fault instanceof WalkStep.Inject any) {
-      injectAny(any.injection(), then);
-    } else {
-      int count =
-          fault.nodes().stream().mapToInt(((Containers) deployment)::resetConnections).sum();
-      if (count > 0) {
-        note("reset", fault.nodes(), count + " connections were reset");
+    switch (fault) {
+      case WalkStep.Out out -> out(out, then);
+      case WalkStep.Slow slow -> slow(slow, then);
+      case WalkStep.Inject any -> injectAny(any.injection(), then);
+      default -> {
+        int count =
+            fault.nodes().stream().mapToInt(((Containers) deployment)::resetConnections).sum();
+        if (count > 0) {
+          note("reset", fault.nodes(), count + " connections were reset");
+        }
+        then.run();
       }
-      then.run();
     }
   }
 

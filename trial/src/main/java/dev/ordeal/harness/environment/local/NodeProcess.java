@@ -30,6 +30,7 @@ import java.util.function.Consumer;
  * The process of one node and its children, across kills and restarts. Logs a process that exits
  * without having been killed.
  */
+@SuppressWarnings("ReferenceEquality")
 final class NodeProcess {
   /** The file with the names and addresses of all nodes, for programs that want it. */
   static final String HOSTS = "hosts";

@@ -124,7 +124,7 @@ final class PortWatcher implements AutoCloseable {
   }
 
   private void compare(String node, Port port, boolean listens) {
-    Map<String, Integer> absences = open.computeIfAbsent(node, unused -> new HashMap<>());
+    Map<String, Integer> absences = open.computeIfAbsent(node, _ -> new HashMap<>());
     if (listens) {
       if (absences.put(port.name(), 0) == null) {
         changedNanos = System.nanoTime();

@@ -84,7 +84,7 @@ public final class CallOrder {
 
   private Stream<BreakCall> sorted() {
     return ranked.stream()
-        .sorted(Comparator.comparing(Ranked::rank).thenComparing(Ranked::place))
+        .sorted(Comparator.comparing(Ranked::rank).thenComparingInt(Ranked::place))
         .map(Ranked::step);
   }
 

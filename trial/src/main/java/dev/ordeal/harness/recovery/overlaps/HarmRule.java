@@ -40,7 +40,7 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
     }
     Comparator<Harm> byKind = Comparator.comparing(Harm::kind);
     return all.stream()
-        .sorted(Comparator.comparing(List::size))
+        .sorted(Comparator.comparingInt(List::size))
         .map(some -> Collections.min(some, byKind))
         .max(byKind);
   }

@@ -48,7 +48,7 @@ public final class OverlapOrder {
       }
     }
     return order.ranked.stream()
-        .sorted(Comparator.comparing(Ranked::rank).thenComparing(Ranked::place))
+        .sorted(Comparator.comparing(Ranked::rank).thenComparingInt(Ranked::place))
         .map(Ranked::step)
         .toList();
   }

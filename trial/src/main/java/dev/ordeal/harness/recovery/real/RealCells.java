@@ -123,7 +123,7 @@ public record RealCells(
     }
     cells.sort(
         Comparator.comparing(Cell::fault)
-            .thenComparing(cell -> -target.dependents(cell.service().name())));
+            .thenComparingInt(cell -> -target.dependents(cell.service().name())));
     // Otherwise a shard could have only a service that the tests do not use.
     int rows = (int) cells.stream().map(Cell::service).distinct().count();
     int shift = rows % shards == 0 ? 1 : 0;
@@ -190,7 +190,7 @@ public record RealCells(
         .sorted(
             Comparator.comparing(canWait::test)
                 .thenComparing(cell -> !DEFAULT.contains(cell.fault()))
-                .thenComparing(cell -> DEFAULT.indexOf(cell.fault()))
+                .thenComparingInt(cell -> DEFAULT.indexOf(cell.fault()))
                 .thenComparing(isUnneeded::test))
         .toList();
   }

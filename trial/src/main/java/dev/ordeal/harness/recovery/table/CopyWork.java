@@ -63,14 +63,11 @@ public final class CopyWork implements Coordinator {
   }
 
   private void carryOut(Command.ToCopy command) {
-    if (command instanceof Command.Run run) {
-      begin(run.job());
-    } else if (command instanceof Command.GrantTurn) {
-      turn.run();
-    } else if (command instanceof Command.Hint hint) {
-      knownStuck = hint.stuck();
-    } else {
-      endEarly.run();
+    switch (command) {
+      case Command.Run run -> begin(run.job());
+      case Command.GrantTurn _ -> turn.run();
+      case Command.Hint hint -> knownStuck = hint.stuck();
+      default -> endEarly.run();
     }
   }
 

@@ -88,20 +88,18 @@ public final class TableRun {
   }
 
   private void carryOut(Command command) {
-    if (command instanceof Command.ToCopy order) {
-      works.get(order.copy()).obey(order);
-    } else if (command instanceof Command.Launch launch) {
-      CopyWork work = new CopyWork(launch, this::send);
-      works.put(launch.copy(), work);
-      place.inThread(() -> runCopy(work));
-    } else if (command instanceof Command.Measure asked) {
-      askFirstCopy(() -> new Event.Measured(Room.measure(asked, place.copies())));
-    } else if (command instanceof Command.KeepData) {
-      askFirstCopy(() -> new Event.Kept(place.copies().keepData()));
-    } else if (command instanceof Command.Finish) {
-      loop.stop();
-    } else {
-      search.accept(command);
+    switch (command) {
+      case Command.ToCopy order -> works.get(order.copy()).obey(order);
+      case Command.Launch launch -> {
+        CopyWork work = new CopyWork(launch, this::send);
+        works.put(launch.copy(), work);
+        place.inThread(() -> runCopy(work));
+      }
+      case Command.Measure asked ->
+          askFirstCopy(() -> new Event.Measured(Room.measure(asked, place.copies())));
+      case Command.KeepData _ -> askFirstCopy(() -> new Event.Kept(place.copies().keepData()));
+      case Command.Finish _ -> loop.stop();
+      default -> search.accept(command);
     }
   }
 
@@ -172,15 +170,12 @@ public final class TableRun {
   }
 
   private static void rethrow(Throwable cause) throws TrialException, IOException {
-    if (cause instanceof TrialException trial) {
-      throw trial;
-    } else if (cause instanceof IOException io) {
-      throw io;
-    } else if (cause instanceof UncheckedIOException io) {
-      throw io.getCause();
-    } else if (cause instanceof RuntimeException other) {
-      throw other;
+    switch (cause) {
+      case TrialException trial -> throw trial;
+      case IOException io -> throw io;
+      case UncheckedIOException io -> throw io.getCause();
+      case RuntimeException other -> throw other;
+      default -> throw new IllegalStateException("the harness failed: " + cause, cause);
     }
-    throw new IllegalStateException("the harness failed: " + cause, cause);
   }
 }

@@ -63,7 +63,7 @@ final class TestRunQueue {
       return;
     }
     Request inOrder = Collections.min(queue, Comparator.comparing(each -> used.get(each.copy())));
-    Request earliest = Collections.min(queue, Comparator.comparing(Request::dueNanos));
+    Request earliest = Collections.min(queue, Comparator.comparingLong(Request::dueNanos));
     Request next = earliest.dueNanos() <= nowNanos ? earliest : inOrder;
     level = Math.max(level, used.get(inOrder.copy()));
     queue.remove(next);

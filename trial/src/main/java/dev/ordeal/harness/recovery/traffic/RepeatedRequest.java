@@ -42,11 +42,11 @@ record RepeatedRequest(
         .filter(each -> LEFT_OUT.stream().noneMatch(each.request().name()::startsWith))
         .sorted(
             Comparator.comparing((Exchange each) -> !later.causesCalls(each))
-                .thenComparing(each -> each.request().number()))
+                .thenComparingInt(each -> each.request().number()))
         .flatMap(
             each -> counterpart(each, later, earlier).map(other -> of(each, other, later)).stream())
         .limit(MOST)
-        .sorted(Comparator.comparing(each -> all.indexOf(each.recorded)))
+        .sorted(Comparator.comparingInt(each -> all.indexOf(each.recorded)))
         .toList();
   }
 

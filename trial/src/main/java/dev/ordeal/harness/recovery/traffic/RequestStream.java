@@ -200,7 +200,9 @@ final class RequestStream {
   /** Returns the samples since the last call, in the order of their beginning. */
   synchronized List<Sample> takeSamples() {
     List<Sample> all =
-        samples.stream().sorted(Comparator.comparing(each -> each.outcome.beganNanos())).toList();
+        samples.stream()
+            .sorted(Comparator.comparingLong(each -> each.outcome.beganNanos()))
+            .toList();
     samples.clear();
     return all;
   }

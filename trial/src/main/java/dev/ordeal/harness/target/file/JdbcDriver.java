@@ -27,6 +27,7 @@ import java.util.function.UnaryOperator;
 /**
  * The driver that a target file names, loaded at first use and isolated from Ordeal's libraries.
  */
+@SuppressWarnings("ReferenceEquality")
 final class JdbcDriver {
   private final Value artifact;
   private final Value url;

@@ -132,15 +132,15 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
     String error =
         Exchange.shortened(
             LoginErrors.marked(answer.path("error").asText("the program gave no error")));
-    switch (answer.path("type").asText()) {
+    return switch (answer.path("type").asText()) {
       case "ok" -> {
         if (CHANGES.contains(operation.f())) {
-          return operation.value();
+          yield operation.value();
         }
         if (!answer.has("value")) {
           throw new IOException("the answer has no \"value\"; null says that there is none");
         }
-        return JsonValue.canonical(JSON.treeToValue(answer.get("value"), Object.class));
+        yield JsonValue.canonical(JSON.treeToValue(answer.get("value"), Object.class));
       }
       case "mismatch" -> throw new RefusedException(Call.CAS_MISMATCH);
       case "fail" -> throw new RefusedException(error);
@@ -151,7 +151,7 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
         throw new IOException(error);
       }
       default -> throw new IOException("\"type\" must be ok, mismatch, fail or info");
-    }
+    };
   }
 
   /**

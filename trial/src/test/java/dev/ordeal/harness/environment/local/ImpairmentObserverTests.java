@@ -43,7 +43,7 @@ class ImpairmentObserverTests {
       Thread node = new Thread(() -> answer(server));
       node.start();
       links.listening("n2", PEER.name(), true);
-      return new ImpairmentObserver(links, unused -> null)
+      return new ImpairmentObserver(links, _ -> null)
           .observeDelay(DELAY, begun, Map.of("n1", Set.of(THERE)))
           .get("n1");
     }

@@ -32,6 +32,7 @@ import javax.management.ObjectName;
  * The effects of the command line, and the JDK's global state, which a second node must find
  * untouched.
  */
+@SuppressWarnings("ReferenceEquality")
 final class JdkFacts {
   static final List<String> OPTIONS =
       List.of(

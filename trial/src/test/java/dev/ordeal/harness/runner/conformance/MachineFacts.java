@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** What a program sees of its machine: memory, date, interfaces, other programs and folders. */
+@SuppressWarnings("ReferenceEquality")
 final class MachineFacts {
   private MachineFacts() {}
 

@@ -115,7 +115,7 @@ public final class CutLinks implements RealLinks.Cuts {
         link += dropped == null ? " (no rule)" : " (%s packets dropped)".formatted(dropped);
       }
       String kind = (reaches ? "hears " : "deaf to ") + (asIntended ? "" : "(not confirmed) ");
-      words.computeIfAbsent(kind, unused -> new ArrayList<>()).add(link);
+      words.computeIfAbsent(kind, _ -> new ArrayList<>()).add(link);
     }
     List<String> phrases = new ArrayList<>();
     words.forEach((kind, some) -> phrases.add(kind + String.join(", ", some)));
