@@ -97,7 +97,8 @@ class LanguageSuiteTests {
         LinuxSources.start(Stream.concat(APART.stream(), command.stream()).toList(), folder);
     CompletableFuture<List<String>> printed =
         CompletableFuture.supplyAsync(
-            () -> linux.inputReader(StandardCharsets.UTF_8).lines().toList());
+            () -> linux.inputReader(StandardCharsets.UTF_8).lines().toList(),
+            Thread::startVirtualThread);
     Map<String, String> simulated =
         results(
             SimulatorTester.run(

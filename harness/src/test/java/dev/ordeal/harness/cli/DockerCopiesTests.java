@@ -219,7 +219,8 @@ class DockerCopiesTests {
         assertThat(line).as("%s", text).isNotNull();
         text.append(line).append('\n');
       }
-      CompletableFuture<Long> rest = CompletableFuture.supplyAsync(() -> output.lines().count());
+      CompletableFuture<Long> rest =
+          CompletableFuture.supplyAsync(() -> output.lines().count(), Thread::startVirtualThread);
       while (search.isAlive() && shell("docker network ls -qf name=" + own).lines().count() < 6) {
         Thread.sleep(500);
       }

@@ -29,16 +29,18 @@ class RaftClientTests {
   @SuppressWarnings("FutureReturnValueIgnored") // The server ends with the test.
   private static ServerSocket nodeThatAnswers(String answer) throws IOException {
     ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    CompletableFuture.runAsync(() -> {
-      while (!server.isClosed()) {
-        try (Socket socket = server.accept()) {
-          new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
-          socket.getOutputStream().write(answer.getBytes(UTF_8));
-        } catch (IOException e) {
-          // The test is over.
-        }
-      }
-    });
+    CompletableFuture.runAsync(
+        () -> {
+          while (!server.isClosed()) {
+            try (Socket socket = server.accept()) {
+              new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
+              socket.getOutputStream().write(answer.getBytes(UTF_8));
+            } catch (IOException e) {
+              // The test is over.
+            }
+          }
+        },
+        Thread::startVirtualThread);
     return server;
   }
 

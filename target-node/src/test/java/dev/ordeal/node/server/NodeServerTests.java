@@ -140,7 +140,8 @@ class NodeServerTests {
     disk.shut();
 
     var early = client.send("PUT", "/v1/kv/k", "5", "Ordeal-Deadline-Millis", "300");
-    CompletableFuture<ApiClient.Reply> patient = CompletableFuture.supplyAsync(() -> put("6"));
+    CompletableFuture<ApiClient.Reply> patient =
+        CompletableFuture.supplyAsync(() -> put("6"), Thread::startVirtualThread);
 
     assertThat(early).hasToString("504 {\"outcome\":\"unknown\",\"reason\":\"timeout\"}");
     assertThat(patient).isNotDone();

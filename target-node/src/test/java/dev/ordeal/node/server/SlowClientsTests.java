@@ -78,7 +78,8 @@ class SlowClientsTests {
    */
   private void assertAnsweredWhileTheyWait() throws Exception {
     for (String path : List.of("/health", "/status", "/metrics")) {
-      CompletableFuture<Integer> status = CompletableFuture.supplyAsync(() -> status(path));
+      CompletableFuture<Integer> status =
+          CompletableFuture.supplyAsync(() -> status(path), Thread::startVirtualThread);
       assertThat(status.get(60, TimeUnit.SECONDS)).isEqualTo(200);
     }
   }

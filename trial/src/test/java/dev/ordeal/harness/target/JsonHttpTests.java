@@ -158,7 +158,8 @@ class JsonHttpTests {
   void an_answer_that_stalls_after_its_headers_is_given_up() {
     try (BlockingClient<JsonHttp> gets = client(http -> http.get("/stall"));
         BlockingClient<JsonHttp> posts = client(http -> http.post("/stall", 1))) {
-      CompletableFuture<EventType> got = CompletableFuture.supplyAsync(() -> write(gets, 0));
+      CompletableFuture<EventType> got =
+          CompletableFuture.supplyAsync(() -> write(gets, 0), Thread::startVirtualThread);
 
       assertThat(write(posts, 0)).isEqualTo(EventType.INFO);
       assertThat(got.join()).isEqualTo(EventType.INFO);

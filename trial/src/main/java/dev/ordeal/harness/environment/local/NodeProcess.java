@@ -170,8 +170,9 @@ final class NodeProcess {
     process = started;
     killed = false;
     paused = false;
-    // Not in the JVM's reaper thread, whose stack is small.
-    exitHandled = started.onExit().thenAcceptAsync(this::ended);
+    // Not in the JVM's reaper thread, whose stack is small, nor in the common pool, which may have
+    // only one thread.
+    exitHandled = started.onExit().thenAcceptAsync(this::ended, Thread::startVirtualThread);
   }
 
   private List<String> command() throws IOException {

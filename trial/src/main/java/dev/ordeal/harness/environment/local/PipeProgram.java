@@ -169,19 +169,21 @@ final class PipeProgram implements NodeProgram {
       return CompletableFuture.completedFuture(
           new Effect(resumes ? Status.INSTALLED : Status.REFUSED, "no process is running"));
     }
-    return CompletableFuture.supplyAsync(() -> {
-      try {
-        log.mark(signal + " to " + node);
-        if (signal.equals("STOP")) {
-          return PauseObserver.stop(this::pids);
-        }
-        List<Long> pids = pids();
-        Signals.send(signal, pids);
-        return PauseObserver.awaitResumed(pids);
-      } catch (IOException e) {
-        return new Effect(Status.REFUSED, String.valueOf(e.getMessage()));
-      }
-    });
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            log.mark(signal + " to " + node);
+            if (signal.equals("STOP")) {
+              return PauseObserver.stop(this::pids);
+            }
+            List<Long> pids = pids();
+            Signals.send(signal, pids);
+            return PauseObserver.awaitResumed(pids);
+          } catch (IOException e) {
+            return new Effect(Status.REFUSED, String.valueOf(e.getMessage()));
+          }
+        },
+        Thread::startVirtualThread);
   }
 
   private List<Long> pids() {

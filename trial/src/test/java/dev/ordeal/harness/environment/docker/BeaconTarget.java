@@ -94,7 +94,8 @@ public class BeaconTarget implements Target {
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
     return CompletableFuture.supplyAsync(
-        () -> !new BeaconClient(view.address("client")).ask("PING").isEmpty());
+        () -> !new BeaconClient(view.address("client")).ask("PING").isEmpty(),
+        Thread::startVirtualThread);
   }
 
   @Override

@@ -133,17 +133,20 @@ class TinyTarget implements Target {
 
   static CompletableFuture<String> say(ClientView view, String node, String line) {
     HostPort address = view.address(node, "client");
-    return CompletableFuture.supplyAsync(() -> {
-      try (Socket socket = new Socket()) {
-        socket.connect(new InetSocketAddress(address.host(), address.port()), 1_000);
-        socket.setSoTimeout(1_000);
-        socket.getOutputStream().write((line + "\n").getBytes(UTF_8));
-        String answer =
-            new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
-        return answer == null ? "(closed)" : answer;
-      } catch (IOException e) {
-        throw new java.io.UncheckedIOException(e);
-      }
-    });
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), 1_000);
+            socket.setSoTimeout(1_000);
+            socket.getOutputStream().write((line + "\n").getBytes(UTF_8));
+            String answer =
+                new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))
+                    .readLine();
+            return answer == null ? "(closed)" : answer;
+          } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+          }
+        },
+        Thread::startVirtualThread);
   }
 }

@@ -129,9 +129,11 @@ public final class ObserverTarget implements Target {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return CompletableFuture.supplyAsync(() ->
-        List.of(LINKS, FILES).stream()
-            .allMatch(port -> Answer.to("WHO", view.address(port)).isGiven()));
+    return CompletableFuture.supplyAsync(
+        () ->
+            List.of(LINKS, FILES).stream()
+                .allMatch(port -> Answer.to("WHO", view.address(port)).isGiven()),
+        Thread::startVirtualThread);
   }
 
   @Override

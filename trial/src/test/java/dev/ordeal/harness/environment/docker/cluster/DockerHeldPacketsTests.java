@@ -168,10 +168,12 @@ class DockerHeldPacketsTests {
   /** Sends 200 datagrams from n2 to n1, then more while this is done; returns what arrived. */
   private static List<Integer> arrivedWhile(Runnable verb) {
     CompletableFuture<List<String>> listener =
-        CompletableFuture.supplyAsync(() -> run("n1", "perl", "-e", LISTENER));
+        CompletableFuture.supplyAsync(
+            () -> run("n1", "perl", "-e", LISTENER), Thread::startVirtualThread);
     run("n1", "sh", "-c", "until [ -d /run/listens ]; do sleep 0.01; done");
     send(0, 200);
-    CompletableFuture<Void> more = CompletableFuture.runAsync(() -> send(200, 2000));
+    CompletableFuture<Void> more =
+        CompletableFuture.runAsync(() -> send(200, 2000), Thread::startVirtualThread);
     verb.run();
     more.join();
     return listener.join().stream().map(Integer::valueOf).toList();

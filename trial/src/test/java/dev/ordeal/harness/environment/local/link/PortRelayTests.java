@@ -86,14 +86,16 @@ class PortRelayTests {
     try (Socket client = connect();
         Socket served = server.accept()) {
       CompletableFuture<Void> sending =
-          CompletableFuture.runAsync(() -> {
-            try {
-              client.getOutputStream().write(sent);
-              client.shutdownOutput();
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
+          CompletableFuture.runAsync(
+              () -> {
+                try {
+                  client.getOutputStream().write(sent);
+                  client.shutdownOutput();
+                } catch (IOException e) {
+                  throw new UncheckedIOException(e);
+                }
+              },
+              Thread::startVirtualThread);
       assertThat(served.getInputStream().readAllBytes()).isEqualTo(sent);
       sending.get();
       assertThat(relay.hasClients()).isFalse();
