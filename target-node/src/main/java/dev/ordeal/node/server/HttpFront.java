@@ -26,9 +26,8 @@ import java.util.concurrent.TimeUnit;
  * <p>{@link HttpConnections} limits what clients can occupy.
  */
 // The handlers of Netty learn of every failure, so its futures need no check.
-@SuppressWarnings("FutureReturnValueIgnored")
-@SuppressWarnings(
-    "deprecation") // A user's project may bring Netty 4.1, which has only NioEventLoopGroup.
+// A user's project may bring Netty 4.1, which has only the deprecated NioEventLoopGroup.
+@SuppressWarnings({"deprecation", "FutureReturnValueIgnored"})
 final class HttpFront implements Closeable {
 
   private static final int BACKLOG = 256;
