@@ -40,7 +40,7 @@ record Galera(ClientView view, boolean waits, String database, String password)
             + view.address(GaleraTarget.SQL)
             + "/"
             + current
-            + "?connectTimeout=1000&socketTimeout=5000",
+            + "?sslMode=disable&connectTimeout=1000&socketTimeout=5000",
         "root",
         password);
   }

@@ -63,6 +63,6 @@ public final class MariaDb {
         .needing(PROGRAM, "mariadb-server-core")
         .port(3306)
         .probingClients()
-        .url("jdbc:mariadb://%s/app?user=root");
+        .url("jdbc:mariadb://%s/app?user=root&sslMode=disable");
   }
 }

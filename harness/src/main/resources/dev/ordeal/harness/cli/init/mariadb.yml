@@ -1,7 +1,7 @@
 # The statements of a store of registers. ${key}, ${value} and ${expected} are bound as parameters.
 sql:
   driver: org.mariadb.jdbc:mariadb-java-client:4.0.0
-  url: jdbc:mariadb://${host}:${port}/?allowPublicKeyRetrieval=true
+  url: jdbc:mariadb://${host}:${port}/?sslMode=disable&allowPublicKeyRetrieval=true
   user: root
   password: ${MYSQL_PWD:-}
   setup:

@@ -20,13 +20,14 @@ import java.util.jar.JarFile;
 public final class FetchedLibraries {
   private static final String CLASS_PATH = "java.class.path";
 
-  /** Libraries that the runnable jar already has, and native code that no built-in client uses. */
+  /** Libraries that the runnable jar already has, and code that no built-in client uses. */
   private static final List<String> EXCLUDED =
       List.of(
           "org.slf4j:*",
           "ch.qos.logback:*",
           "io.netty:netty-tcnative-boringssl-static",
           "io.netty:netty-transport-native-epoll",
+          "org.bouncycastle:*",
           "com.github.luben:*",
           "org.xerial.snappy:*");
 
