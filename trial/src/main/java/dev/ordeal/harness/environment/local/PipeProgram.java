@@ -150,7 +150,7 @@ final class PipeProgram implements NodeProgram {
     List<ProcessHandle> all = ProcessTree.of(process.toHandle());
     all.forEach(ProcessHandle::destroyForcibly);
     input.add(END);
-    PauseObserver.await(() -> PauseObserver.haveEnded(all));
+    PauseObserver.await(() -> PauseObserver.haveEnded(all) && !lives());
   }
 
   @Override
