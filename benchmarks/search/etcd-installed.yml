@@ -1,4 +1,4 @@
-# The installed etcd, to compare with etcd-image.yml.
+# The installed etcd, to compare with etcd-image.yml. Give each as the parameter `system` of ProgramBenchmark.walk.
 built-in: etcd
 node:
   peer-ports: [2380]
