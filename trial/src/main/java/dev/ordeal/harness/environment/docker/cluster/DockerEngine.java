@@ -4,7 +4,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Threads;
 import dev.ordeal.harness.environment.docker.cluster.DockerConfig.Context;
 import dev.ordeal.harness.log.Log;
 import java.net.URI;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -44,10 +42,7 @@ import org.testcontainers.utility.TestcontainersConfiguration;
  * <p>This type is internal.
  */
 public final class DockerEngine {
-  /**
-   * Leaves a busy machine time to load the client's classes. Only an engine that hangs uses it up:
-   * a missing one is noticed at once.
-   */
+  /** Only an engine that hangs uses it up: a missing one is noticed at once. */
   private static final Duration SEARCH_LIMIT = Duration.ofSeconds(30);
 
   /** How long an engine that worked before may stay silent before the trial gives up on it. */
@@ -89,7 +84,10 @@ public final class DockerEngine {
             .or(() -> context.map(Choice::of));
     String ofDocker = choice.map(Choice::address).orElse(DockerConfig.DEFAULT_ADDRESS);
     try {
-      return await(begin("search", () -> search(ways(context), ofDocker)), SEARCH_LIMIT, choice);
+      return await(
+          EngineRequest.send("search", () -> search(ways(context), ofDocker)),
+          SEARCH_LIMIT,
+          choice);
     } catch (EnvironmentException e) {
       if (context.isEmpty() || context.get().isLocal()) {
         throw e;
@@ -137,7 +135,7 @@ public final class DockerEngine {
    * @throws EnvironmentException if there is none within the limit
    */
   static <T> T answer(Callable<T> question, Duration limit) throws EnvironmentException {
-    FutureTask<T> asked = begin("question", question);
+    Future<T> asked = EngineRequest.send("question", question);
     try {
       return asked.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
@@ -149,13 +147,6 @@ public final class DockerEngine {
       Thread.currentThread().interrupt();
       throw new EnvironmentException("interrupted while asking the container engine", e);
     }
-  }
-
-  /** Sends a request in a thread of its own, which may wait for the answer forever. */
-  private static <T> FutureTask<T> begin(String name, Callable<T> question) {
-    FutureTask<T> asked = new FutureTask<>(question);
-    Threads.startDaemon("ordeal-docker-" + name, asked);
-    return asked;
   }
 
   /** Not Testcontainers' own search, which writes its result into the user's home directory. */
