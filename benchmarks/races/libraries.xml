@@ -4,7 +4,7 @@
   <groupId>org.example</groupId>
   <artifactId>races</artifactId>
   <version>1</version>
-  <properties><fray>0.9.0</fray></properties>
+  <properties><fray>0.9.2</fray></properties>
   <profiles>
     <profile>
       <id>junit</id>
