@@ -11,8 +11,8 @@ import java.util.concurrent.TimeoutException;
 /**
  * A request to the engine in a thread of its own, which may wait for the answer forever.
  *
- * <p>Its time limit counts only while that thread is idle. On a busy machine, loading the client's
- * classes can take minutes, and the engine is not to blame for that.
+ * <p>Its time limit starts anew whenever that thread has worked. On a busy machine, loading the
+ * client's classes can take minutes, and the engine is not to blame for that.
  */
 final class EngineRequest<T> extends FutureTask<T> {
   /** How often within its limit a waiting caller looks at the thread. */
