@@ -70,7 +70,7 @@ class StoredOverlapsAndActionsTests {
     "overlap, is accepted twice if two arrive at once",
     "error-answer, GET /keys",
     "caller-dies, confirmed work is lost",
-    "action, this connection is read-only"
+    "action, They passed once front was restarted"
   })
   void its_runs_are_reported_again(String store, String words) throws IOException {
     Path page = directory.resolve("again.html");
