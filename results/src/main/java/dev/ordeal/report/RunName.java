@@ -1,5 +1,7 @@
 package dev.ordeal.report;
 
+import dev.ordeal.history.text.Sha256;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -15,6 +17,9 @@ final class RunName {
 
   /** Leaves room below the 255 bytes that common file systems allow. */
   static final int TRIAL_NAME_LENGTH_MAX = 120;
+
+  /** How much of an unusual name its folder keeps. */
+  private static final int READABLE_LENGTH_MAX = 60;
 
   private static final Pattern TRIAL_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]*");
 
@@ -44,6 +49,27 @@ final class RunName {
               + "\"");
     }
     return name;
+  }
+
+  /** See {@link RunStore#folderName}. */
+  static String folderName(String name) {
+    if (isTrialName(name)) {
+      return name;
+    }
+    if (name == null || name.isBlank() || !isDirectoryName(name)) {
+      throw new IllegalArgumentException(
+          "trial name \"%s\" cannot name a directory: it must not be empty or \"%s\", begin with a dot, or have a slash or a line break"
+              .formatted(abbreviated(name), LATEST));
+    }
+    String plain =
+        Normalizer.normalize(name, Normalizer.Form.NFD)
+            .replaceAll("\\p{M}", "")
+            .replaceAll("[^A-Za-z0-9_]+", "-")
+            .replaceAll("^-|-$", "");
+    String digest = Sha256.hex(name).substring(0, 8);
+    return plain.isEmpty()
+        ? digest
+        : plain.substring(0, Math.min(plain.length(), READABLE_LENGTH_MAX)) + "-" + digest;
   }
 
   static boolean isTrialName(String name) {

@@ -41,12 +41,23 @@ public record RunStore(Path root) {
   }
 
   /**
-   * Returns the name if it is a valid name for a trial.
+   * Returns the name if it has a {@link #folderName folder}.
    *
    * @throws IllegalArgumentException with the rules for names if it is not
    */
   public static String checkedName(String trialName) {
-    return RunName.checkTrialName(trialName);
+    RunName.folderName(trialName);
+    return trialName;
+  }
+
+  /**
+   * Returns the folder for the runs of a plan. A short name of letters, digits, dots and hyphens is
+   * its own folder. Any other is reduced to those, and a digest keeps it apart from similar names.
+   *
+   * @throws IllegalArgumentException in one line, if the name is empty or looks like a path
+   */
+  public static String folderName(String name) {
+    return RunName.folderName(name);
   }
 
   /**

@@ -134,6 +134,20 @@ class RunStoreTests {
   }
 
   @Test
+  void any_name_of_a_plan_has_a_folder_of_its_own() throws IOException {
+    List<String> names =
+        List.of("a-b", "a b", "a  b", "Nuit d'été", "夜", "-rf", "x".repeat(500), "x".repeat(501));
+    for (String name : names) {
+      store().create(RunStore.folderName(name), STARTED);
+    }
+
+    assertThat(store().trialNames())
+        .hasSameSizeAs(names)
+        .contains("a-b")
+        .anyMatch(folder -> folder.startsWith("Nuit-d-ete-"));
+  }
+
+  @Test
   void reports_a_failure_to_create_a_directory_in_one_line() throws IOException {
     Files.writeString(directory.resolve("runs"), "a file where the root should be");
 

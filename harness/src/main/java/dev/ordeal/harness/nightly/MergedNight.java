@@ -120,7 +120,7 @@ public final class MergedNight {
 
     Instant started = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     RunDirectory directory =
-        new RunStore(options.store().resolve(Nightly.NIGHTS)).create(file.name(), started);
+        new RunStore(options.store().resolve(Nightly.NIGHTS)).create(file.folder(), started);
     listener.planned(plan, directory.path());
     NightResult result =
         new NightResult(
@@ -206,7 +206,7 @@ public final class MergedNight {
     if (!Files.isDirectory(nights)) {
       return Optional.empty();
     }
-    List<RunDirectory> all = new RunStore(nights).list(file.name());
+    List<RunDirectory> all = new RunStore(nights).list(file.folder());
     for (int i = 0; i < all.size(); i++) {
       Path night = all.get(i).path();
       Path record = night.resolve(Nightly.RECORD);

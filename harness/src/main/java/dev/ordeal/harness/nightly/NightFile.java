@@ -91,6 +91,11 @@ public record NightFile(
     return of(Yaml.read(file));
   }
 
+  /** Returns the name of its folder in the run store. */
+  String folder() {
+    return RunStore.folderName(name);
+  }
+
   /** Returns the same file with another budget. */
   public NightFile within(Duration other) {
     return new NightFile(name, other, matrix, comparison, keepNights, searches);

@@ -149,7 +149,7 @@ public record NightPlan(NightFile file, long seed, Shard shard, List<NightTrial>
                       plan.environment().name(),
                       file.budget().toSeconds()));
     }
-    return plan.change().name(folder(file.name(), Configuration.label(plan))).plan();
+    return plan.change().name(folder(file.folder(), Configuration.label(plan))).plan();
   }
 
   /** Returns the name of a configuration's trials in the run store, which groups them by it. */

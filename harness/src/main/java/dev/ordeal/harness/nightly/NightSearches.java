@@ -18,6 +18,7 @@ import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.RunStore;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.FailureEntry.State;
 import dev.ordeal.report.search.RecoveryCell;
@@ -187,9 +188,9 @@ final class NightSearches {
             .resolve(
                 Path.of(
                     Nightly.NIGHTS,
-                    file.name(),
+                    file.folder(),
                     "corpus",
-                    search.name + "-" + shard.number() + ".txt"));
+                    RunStore.folderName(search.name) + "-" + shard.number() + ".txt"));
     // A change of the file can leave walks in the corpus that the space no longer has.
     UnaryOperator<List<SeedPath>> possible =
         paths ->

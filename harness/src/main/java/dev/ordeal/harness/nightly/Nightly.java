@@ -102,7 +102,7 @@ public final class Nightly {
   }
 
   static Regressions regressions(NightFile file, Registry registry, Options options) {
-    Path nights = options.store().resolve(NIGHTS).resolve(file.name());
+    Path nights = options.store().resolve(NIGHTS).resolve(file.folder());
     return new Regressions(
         options.regressions() == null ? nights.resolve(REGRESSIONS) : options.regressions(),
         nights.resolve(".regressions.lock"),
@@ -159,8 +159,8 @@ public final class Nightly {
             .map(each ->
                 each.trial().words() + ": shard " + Shard.of(each.slot(), options.shard().count()))
             .toList();
-    List<NightRecord> earlier = earlier(nights.list(file.name()), options.shard(), notes);
-    RunDirectory directory = nights.create(file.name(), started);
+    List<NightRecord> earlier = earlier(nights.list(file.folder()), options.shard(), notes);
+    RunDirectory directory = nights.create(file.folder(), started);
     listener.planned(plan, directory.path());
     ShutdownHook hook = new ShutdownHook(this::interruptAndAwait);
     hook.install();

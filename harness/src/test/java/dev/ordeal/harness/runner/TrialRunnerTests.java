@@ -421,8 +421,7 @@ class TrialRunnerTests {
 
     assertThat(ended)
         .containsExactly(
-            "the cluster did not become ready within 60 s (n1 n2 n3 n4 n5: not ready); see the"
-                + " nodes' logs");
+            "the cluster did not become ready within 60 s (n1 n2 n3 n4 n5: not ready)");
     assertThat(events).isEmpty();
   }
 

@@ -77,7 +77,8 @@ public record FailureEntry(
 
   /** Returns a name for its scenario that no other scenario has, so that a copy replaces none. */
   public String fileName() {
-    return "%s-%08x.scenario".formatted(name.replaceAll("[^A-Za-z0-9]+", "-"), scenario.hashCode());
+    return "%.120s-%08x.scenario"
+        .formatted(name.replaceAll("[^A-Za-z0-9]+", "-"), scenario.hashCode());
   }
 
   FailureEntry with(long allTrials, String otherRun) {

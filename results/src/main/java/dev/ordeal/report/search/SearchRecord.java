@@ -116,7 +116,7 @@ public record SearchRecord(
 
   /** Claims the directory of a search that begins now. */
   public static RunDirectory createDirectory(Path store, String name) throws IOException {
-    return new RunStore(store.resolve(FOLDER)).create(name, Instant.now());
+    return new RunStore(store.resolve(FOLDER)).create(RunStore.folderName(name), Instant.now());
   }
 
   public Outcome outcome() {

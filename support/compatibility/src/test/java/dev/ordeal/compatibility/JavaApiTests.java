@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,7 +100,12 @@ class JavaApiTests {
   void no_api_signature_names_an_internal_type_unless_it_did_in_the_release() {
     List<String> leaks = new ArrayList<>();
     for (TypeSignature type : offered().filter(each -> marks.isApi(each.name())).toList()) {
-      Set<Mention> old = release.find(type.name()).map(TypeSignature::mentions).orElse(Set.of());
+      // A method that overrides an inherited one offers nothing new.
+      List<Mention> old =
+          Stream.concat(Stream.of(type.name()), type.supertypes().stream())
+              .flatMap(name -> release.find(name).stream())
+              .flatMap(each -> each.mentions().stream())
+              .toList();
       for (Mention mention : type.mentions()) {
         if (!old.contains(mention) && isLeak(mention)) {
           String member = mention.member().map(name -> "." + name).orElse("");

@@ -236,7 +236,6 @@ public final class ClusterStartup {
         deployment instanceof SimulatedPrograms programs && !nodes.isEmpty()
             ? ". " + programs.symptoms(nodes.get(0))
             : "";
-    giveUp.accept(
-        new TrialException(TrialException.Kind.NEVER_READY, why + blame + "; see the nodes' logs"));
+    giveUp.accept(new TrialException(TrialException.Kind.NEVER_READY, why + blame));
   }
 }

@@ -86,6 +86,13 @@ public final class ErrorLines {
     return entriesIn(log, ErrorLines::plainErrors, /* withTracebacks= */ true);
   }
 
+  /** Returns the last error or traceback of an output. */
+  public static Optional<String> lastError(String output) {
+    return errorsIn(output.lines().map(line -> new Containers.LogEntry(0, line)).toList()).stream()
+        .map(Containers.LogEntry::text)
+        .reduce((earlier, later) -> later);
+  }
+
   /** Returns a log without its errors and tracebacks. The entries may hold secrets. */
   public static List<Containers.LogEntry> othersIn(List<Containers.LogEntry> log) {
     return entriesIn(

@@ -46,11 +46,16 @@ public final class TimedLog {
                 .filter(each -> end - each.nanos() < RECENT_NANOS)
                 .map(LogEntry::text)
                 .collect(Collectors.joining("\n")));
-    return ErrorLines.cause(output.replaceAll("(?m)^" + TIME, ""))
+    return ErrorLines.cause(withoutTimes(output))
         .map(likely ->
             recent
                 .filter(last -> !last.contains(likely) && !likely.contains(last))
                 .map(last -> last + "; earlier: " + likely)
                 .orElse(likely));
+  }
+
+  /** Returns the output as the program wrote it. */
+  public static String withoutTimes(String output) {
+    return output.replaceAll("(?m)^" + TIME, "");
   }
 }

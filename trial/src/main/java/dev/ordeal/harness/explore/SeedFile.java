@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.version.StoredFormat;
+import dev.ordeal.report.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,9 @@ import java.util.TreeSet;
 public record SeedFile(Path path, String command) {
   private static final String COMMENT = "#";
 
+  /** Common file systems allow 255 bytes, of which the extension takes four. */
+  private static final int NAME_LENGTH_MAX = 251;
+
   /** Begins an item of the {@link CoveragePlan}. Releases without a plan read it as a comment. */
   private static final String TRIED = "# tried: ";
 
@@ -37,7 +41,8 @@ public record SeedFile(Path path, String command) {
             .replaceFirst(" --date [\\d-]+", "")
             .replaceAll("[^A-Za-z0-9.]+", "-")
             .replaceAll("-$", "");
-    return new SeedFile(directory.resolve(name + ".txt"), command);
+    String fitting = name.length() <= NAME_LENGTH_MAX ? name : RunStore.folderName("_" + name);
+    return new SeedFile(directory.resolve(fitting + ".txt"), command);
   }
 
   /**

@@ -10,7 +10,6 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.drive.Recorder;
-import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -49,13 +48,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
@@ -82,6 +79,7 @@ public final class TrialLifecycle {
   private Runnable interruption = () -> {};
   private volatile boolean interrupted;
   private boolean needsRepeat = true;
+  private Optional<TrialRunner> runner = Optional.empty();
   private Optional<Seen> judged = Optional.empty();
 
   TrialLifecycle(
@@ -139,7 +137,8 @@ public final class TrialLifecycle {
     removeLeftovers();
     try {
       Instant started = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-      RunDirectory run = new RunStore(plan.store()).create(plan.name(), started);
+      RunDirectory run =
+          new RunStore(plan.store()).create(RunStore.folderName(plan.name()), started);
       run.write(run.trial(), TrialJson.of(plan, started));
       listener.planned(plan, run.path());
       return guarded(
@@ -323,6 +322,25 @@ public final class TrialLifecycle {
   }
 
   private Seen runCluster(RunDirectory run) throws TrialException, IOException {
+    try {
+      return launchAndDrive(run);
+    } catch (TrialException e) {
+      throw hasBegun() ? e : StartErrors.addedTo(e, run.nodes());
+    } finally {
+      if (interrupted) {
+        listener.said(
+            hasBegun()
+                ? "interrupted; the history so far is " + run.history()
+                : "interrupted before the cluster was ready" + StartErrors.in(run.nodes(), ""));
+      }
+    }
+  }
+
+  private boolean hasBegun() {
+    return runner.filter(TrialRunner::isBegun).isPresent();
+  }
+
+  private Seen launchAndDrive(RunDirectory run) throws TrialException, IOException {
     try (HistoryWriter history = JsonlHistory.writer(run.history());
         TrialEventLog events = new TrialEventLog(run.events());
         LaunchedCluster cluster =
@@ -376,10 +394,6 @@ public final class TrialLifecycle {
           "cannot use a file of the trial (%s); %s"
               .formatted(e.getCause().getMessage(), MachineAdvice.onFailedWrite()),
           e);
-    } finally {
-      if (interrupted) {
-        listener.said("interrupted; the history so far is " + run.history());
-      }
     }
   }
 
@@ -387,14 +401,27 @@ public final class TrialLifecycle {
   private Deployment launch(RunDirectory run) throws EnvironmentException, TrialException {
     AtomicBoolean isLaunching = new AtomicBoolean(true);
     LaunchProgress progress =
-        (step, detail) -> {
-          if (interrupted && isLaunching.get()) {
-            throw new IllegalStateException("interrupted");
+        new LaunchProgress() {
+          @Override
+          public void at(String step, String detail) {
+            if (interrupted && isLaunching.get()) {
+              throw new IllegalStateException("interrupted");
+            }
+            listener.preparing(step, detail);
           }
-          listener.preparing(step, detail);
+
+          @Override
+          public void failed(Logs logs) {
+            try {
+              logs.copyTo(run.nodes());
+            } catch (IOException e) {
+              LOG.warn("cannot collect the nodes' logs", e);
+              listener.said("cannot collect the nodes' logs: " + e.getMessage());
+            }
+          }
         };
     try {
-      return plan.environment().launch(plan.target(), clusterPlan(run), progress);
+      return plan.environment().launch(plan.target(), plan.cluster(ClusterName.of(run)), progress);
     } catch (EnvironmentException | RuntimeException e) {
       if (interrupted) {
         throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);
@@ -403,12 +430,6 @@ public final class TrialLifecycle {
     } finally {
       isLaunching.set(false);
     }
-  }
-
-  private ClusterPlan clusterPlan(RunDirectory run) {
-    String stamp = run.path().getFileName().toString().replace('.', '-');
-    String name = "ordeal-" + plan.name() + "-" + stamp + "-" + ProcessHandle.current().pid();
-    return plan.cluster(name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "-"));
   }
 
   /** Sets what ends the trial early, and does so at once if that is wanted already. */
@@ -422,13 +443,14 @@ public final class TrialLifecycle {
   private TrialRunner drive(Deployment deployment, HistoryWriter history, TrialListener hearing)
       throws TrialException, IOException {
     TrialLoop loop = deployment.loop();
-    AtomicReference<TrialRunner> driven = new AtomicReference<>();
     Checker checker = script.workload().checker();
     try (EarlyCheck early =
         onViolation == null || !checker.judgesBeginnings()
             ? null
             : new EarlyCheck(
-                history, checker, invalid -> loop.execute(() -> driven.get().stopAtViolation()))) {
+                history,
+                checker,
+                invalid -> loop.execute(() -> runner.orElseThrow().stopAtViolation()))) {
       return RunLoop.run(
           plan,
           script,
@@ -436,7 +458,7 @@ public final class TrialLifecycle {
           early == null ? history : early,
           hearing,
           run -> {
-            driven.set(run);
+            runner = Optional.of(run);
             interruptBy(() -> loop.execute(run::interrupt));
           });
     }

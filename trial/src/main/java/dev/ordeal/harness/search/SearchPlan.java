@@ -158,7 +158,7 @@ public record SearchPlan(
             .replaceAll(".*/", "")
             .replaceAll("[^A-Za-z0-9_]+", "-")
             .replaceFirst("^-", "");
-    return name.isEmpty() ? "search" : name;
+    return name.isEmpty() || name.equals("latest") ? "search" : name;
   }
 
   /** The trials of a large system are slow, so a long search also gets more time for shrinking. */

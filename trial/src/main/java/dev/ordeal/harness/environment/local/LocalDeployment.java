@@ -215,6 +215,10 @@ final class LocalDeployment implements Deployment, NodeFiles {
 
   @Override
   public void collectLogs(Path directory) throws IOException {
+    copyLogs(parts, directory);
+  }
+
+  static void copyLogs(Parts parts, Path directory) throws IOException {
     for (NodeProcess process : parts.processes().values()) {
       List<Path> logs = new ArrayList<>(List.of(process.log().file()));
       for (String more : process.launch().logFiles()) {

@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.MissingPrograms;
 import dev.ordeal.harness.environment.NodeClock;
@@ -131,6 +132,12 @@ public final class LocalEnvironment implements Environment {
 
   @Override
   public Deployment launch(Target target, ClusterPlan plan) throws EnvironmentException {
+    return launch(target, plan, LaunchProgress.NONE);
+  }
+
+  @Override
+  public Deployment launch(Target target, ClusterPlan plan, LaunchProgress progress)
+      throws EnvironmentException {
     check(target);
     Optional<MessageProgram> program = target.messageProgram();
     if (program.isPresent()) {
@@ -164,9 +171,9 @@ public final class LocalEnvironment implements Environment {
           parts.block().number());
       return new LocalDeployment(target, parts, clients, starter);
     } catch (EnvironmentException | IOException | RuntimeException e) {
-      throw Uninterrupted.get(() -> abandoned(parts, e));
+      throw Uninterrupted.get(() -> abandoned(parts, e, progress));
     } catch (InterruptedException e) {
-      EnvironmentException failure = abandoned(parts, e);
+      EnvironmentException failure = abandoned(parts, e, progress);
       Thread.currentThread().interrupt();
       throw failure;
     }
@@ -248,7 +255,9 @@ public final class LocalEnvironment implements Environment {
     }
   }
 
-  private static EnvironmentException abandoned(LocalDeployment.Parts parts, Exception failure) {
+  private static EnvironmentException abandoned(
+      LocalDeployment.Parts parts, Exception failure, LaunchProgress progress) {
+    progress.failed(nodes -> LocalDeployment.copyLogs(parts, nodes));
     try {
       LocalDeployment.takeDown(parts);
     } catch (EnvironmentException e) {

@@ -20,6 +20,8 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,6 +108,7 @@ public record ClusterLauncher(
     try {
       startAll(processes);
     } catch (EnvironmentException | RuntimeException e) {
+      progress.failed(nodes -> copyLogs(processes, launches, nodes));
       exits.close();
       clients.ifPresent(ClientRelays::close);
       throw e;
@@ -209,6 +212,15 @@ public record ClusterLauncher(
                 .formatted(
                     process.node(), process.exit(), process.logs().lastLine(process.container())));
       }
+    }
+  }
+
+  private static void copyLogs(
+      Map<String, NodeContainer> processes, Map<String, Launch> launches, Path nodes)
+      throws IOException {
+    for (NodeContainer process : processes.values()) {
+      List<String> files = launches.get(process.node()).logFiles();
+      process.logs().copy(process.container(), files, nodes.resolve(process.node()));
     }
   }
 
