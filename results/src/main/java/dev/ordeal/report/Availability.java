@@ -2,9 +2,7 @@ package dev.ordeal.report;
 
 import dev.ordeal.history.History;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.LongPredicate;
 
@@ -132,21 +130,22 @@ public record Availability(
     }
 
     private OperationCounts tally(int from, int to, LongPredicate counts, long nanos) {
-      Map<CompletionKind, Long> endings = new EnumMap<>(CompletionKind.class);
-      for (CompletionKind ending : CompletionKind.values()) {
-        endings.put(ending, 0L);
-      }
+      OperationCounter counter = new OperationCounter();
       for (int i = from; i < to; i++) {
-        if (counts.test(operations.invoked(i))) {
-          endings.merge(operations.kind(i), 1L, Long::sum);
+        long invoked = operations.invoked(i);
+        if (counts.test(invoked)) {
+          counter.add(
+              operations.kind(i), operations.node(i), faultIntervals.phase(invoked), busyNanos(i));
         }
       }
-      return new OperationCounts(
-          endings.get(CompletionKind.OK),
-          endings.get(CompletionKind.REFUSED),
-          endings.get(CompletionKind.FAIL),
-          endings.get(CompletionKind.INFO),
-          nanos);
+      return counter.counts(nanos);
+    }
+
+    /** Returns the time from an invocation to the next, without a rest of all clients. */
+    private long busyNanos(int index) {
+      long next = index + 1 < operations.size() ? operations.invoked(index + 1) : endNanos;
+      long completed = Math.min(operations.completed(index), endNanos);
+      return (next - completed > REST_NANOS ? completed : next) - operations.invoked(index);
     }
 
     /** Returns the time to the first success of an operation invoked since then. */

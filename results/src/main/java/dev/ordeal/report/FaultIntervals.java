@@ -4,11 +4,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** The periods of a trial in which at least one fault was in force. */
 final class FaultIntervals {
   private final long[] begins;
   private final long[] ends;
+
+  /** The first moments after a fault began or ended, in order. */
+  private final long[] changes;
 
   /** Merges overlapping faults into disjoint periods, which include both ends. */
   FaultIntervals(List<FaultWindow> faults, long trialEndNanos) {
@@ -28,6 +32,19 @@ final class FaultIntervals {
     }
     begins = Arrays.copyOf(from, count);
     ends = Arrays.copyOf(to, count);
+    changes =
+        faults.stream()
+            .flatMapToLong(
+                fault -> LongStream.of(fault.beginNanos(), fault.endNanos(trialEndNanos) + 1))
+            .distinct()
+            .sorted()
+            .toArray();
+  }
+
+  /** Returns a number for this time, which changes whenever a fault begins or ends. */
+  int phase(long nanos) {
+    int found = Arrays.binarySearch(changes, nanos);
+    return found >= 0 ? found + 1 : -found - 1;
   }
 
   /** Returns whether a fault was in force at this time. */

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
@@ -32,20 +34,27 @@ public final class OperationColumns {
 
   private static final int COMPLETED = 8;
   private static final int KIND = 16;
+  private static final int NODE = 18;
 
   /** The nth operation also has the index of the nth one to complete. */
   private static final int COMPLETED_AS = 20;
 
   private final List<ByteBuffer> pieces = new ArrayList<>();
+  private final Map<String, Integer> nodes = new HashMap<>();
   private int size;
   private int completions;
 
-  /** Adds an invocation, which must not be earlier than the previous one, and returns its index. */
-  int begin(long nanos) {
+  /**
+   * Adds an invocation, which must not be earlier than the previous one, and returns its index.
+   *
+   * @param node the node that was asked; null if the history does not say
+   */
+  int begin(long nanos, String node) {
     if (size == pieces.size() * PIECE) {
       pieces.add(pieces.size() < PIECES_IN_HEAP ? ByteBuffer.allocate(PIECE * BYTES) : onDisk());
     }
-    piece(size).putLong(at(size), nanos);
+    int number = nodes.computeIfAbsent(node, any -> nodes.size());
+    piece(size).putLong(at(size), nanos).putChar(at(size) + NODE, (char) number);
     complete(size, NEVER, CompletionKind.INFO);
     return size++;
   }
@@ -58,7 +67,9 @@ public final class OperationColumns {
   }
 
   private void complete(int index, long nanos, CompletionKind how) {
-    piece(index).putLong(at(index) + COMPLETED, nanos).putInt(at(index) + KIND, KINDS.indexOf(how));
+    piece(index)
+        .putLong(at(index) + COMPLETED, nanos)
+        .put(at(index) + KIND, (byte) KINDS.indexOf(how));
   }
 
   private ByteBuffer piece(int index) {
@@ -117,7 +128,12 @@ public final class OperationColumns {
 
   /** Returns how an operation completed. */
   public CompletionKind kind(int index) {
-    return KINDS.get(piece(index).getInt(at(index) + KIND));
+    return KINDS.get(piece(index).get(at(index) + KIND));
+  }
+
+  /** Returns a number for the node that an operation asked. */
+  int node(int index) {
+    return piece(index).getChar(at(index) + NODE);
   }
 
   /** Returns the index of the first operation invoked at this time or later, or the size. */

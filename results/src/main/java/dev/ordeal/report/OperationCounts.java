@@ -3,7 +3,9 @@ package dev.ordeal.report;
 import java.util.OptionalDouble;
 
 /**
- * The number of operations that clients invoked in a period, by their completion.
+ * The number of operations that clients invoked in a period, by their completion, and the rates
+ * that a user would have seen. For those rates each node and each second counts equally, however
+ * many operations it had.
  *
  * @param ok successful operations
  * @param refused operations that the present state did not allow, such as a cas that found another
@@ -11,27 +13,36 @@ import java.util.OptionalDouble;
  * @param fail operations that failed for any other reason
  * @param info operations with an unknown outcome
  * @param nanos the length of the period
+ * @param okRate the share of successful operations, or nothing without operations
+ * @param answeredRate the share of operations that were successful or refused
  */
 @SuppressWarnings("deprecation")
-public record OperationCounts(long ok, long refused, long fail, long info, long nanos)
+public record OperationCounts(
+    long ok,
+    long refused,
+    long fail,
+    long info,
+    long nanos,
+    OptionalDouble okRate,
+    OptionalDouble answeredRate)
     implements Tally {
+
+  /** Takes the rates from the counts alone. */
+  public OperationCounts(long ok, long refused, long fail, long info, long nanos) {
+    this(
+        ok,
+        refused,
+        fail,
+        info,
+        nanos,
+        share(ok, ok + refused + fail + info),
+        share(ok + refused, ok + refused + fail + info));
+  }
 
   /** Returns the number of all operations. */
   @Override
   public long operations() {
     return ok + refused + fail + info;
-  }
-
-  /** Returns the share of successful operations, or nothing without operations. */
-  @Override
-  public OptionalDouble okRate() {
-    return share(ok);
-  }
-
-  /** Returns the share of operations that the system answered. */
-  @Override
-  public OptionalDouble answeredRate() {
-    return share(ok + refused);
   }
 
   /** Returns the successful operations per second, or nothing for an empty period. */
@@ -51,8 +62,7 @@ public record OperationCounts(long ok, long refused, long fail, long info, long 
         + " unknown";
   }
 
-  private OptionalDouble share(long part) {
-    long all = operations();
+  private static OptionalDouble share(long part, long all) {
     return all == 0 ? OptionalDouble.empty() : OptionalDouble.of((double) part / all);
   }
 

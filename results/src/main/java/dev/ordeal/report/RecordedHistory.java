@@ -76,7 +76,7 @@ public record RecordedHistory(
       if (event.isNemesis()) {
         faults.accept(event);
       } else if (event.type() == EventType.INVOKE) {
-        openOperations.put(event.process(), operations.begin(event.time()));
+        openOperations.put(event.process(), operations.begin(event.time(), event.node()));
       } else {
         Integer operation = openOperations.remove(event.process());
         if (operation != null) {

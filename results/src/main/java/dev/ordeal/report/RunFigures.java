@@ -88,15 +88,27 @@ public record RunFigures(
     json.put("fail", counts.fail());
     json.put("info", counts.info());
     json.put("nanos", counts.nanos());
+    json.put("okRate", JsonFigure.of(counts.okRate()));
+    json.put("answeredRate", JsonFigure.of(counts.answeredRate()));
     return json;
   }
 
   private static OperationCounts counts(JsonNode json) {
-    return new OperationCounts(
-        json.path("ok").asLong(),
-        json.path("casMismatch").asLong(),
-        json.path("fail").asLong(),
-        json.path("info").asLong(),
-        json.path("nanos").asLong());
+    long ok = json.path("ok").asLong();
+    long refused = json.path("casMismatch").asLong();
+    long fail = json.path("fail").asLong();
+    long info = json.path("info").asLong();
+    long nanos = json.path("nanos").asLong();
+    // The files of earlier releases have only the counts.
+    return json.has("okRate")
+        ? new OperationCounts(
+            ok,
+            refused,
+            fail,
+            info,
+            nanos,
+            JsonFigure.read(json.path("okRate")),
+            JsonFigure.read(json.path("answeredRate")))
+        : new OperationCounts(ok, refused, fail, info, nanos);
   }
 }

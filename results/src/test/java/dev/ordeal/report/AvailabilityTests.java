@@ -1,6 +1,7 @@
 package dev.ordeal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AvailabilityTests {
   private static final long MARGIN = Availability.MARGIN_NANOS;
@@ -100,6 +103,38 @@ class AvailabilityTests {
     assertThat(availability.all().okRate()).hasValue(0.25);
     assertThat(availability.all().answeredRate()).hasValue(0.5);
     assertThat(availability.line()).isEqualTo("Success rate: 25.0% without faults");
+  }
+
+  /**
+   * The node n1 is down for half of the time. Its clients ask more often than the others, or less.
+   */
+  @ParameterizedTest
+  @CsvSource({"10, 1000, FAIL", "100, 100, FAIL", "2000, 10, INFO"})
+  void one_node_of_three_costs_a_third_however_often_it_is_asked(
+      int millisOfDead, int millisOfOthers, EventType ending) {
+    Operation read = new Operation("read", "x", null);
+    for (int millis = 0; millis < 20_000; millis++) {
+      boolean isDown = millis >= 10_000;
+      if (millis == 10_000) {
+        nemesis(10, "start-kill", EventType.INVOKE);
+      }
+      for (String node : List.of("n1", "n2", "n3")) {
+        boolean fails = isDown && node.equals("n1");
+        if (millis % (fails ? millisOfDead : millisOfOthers) == 0) {
+          for (EventType type : List.of(EventType.INVOKE, fails ? ending : EventType.OK)) {
+            int process = events.size() - (type == EventType.INVOKE ? 0 : 1);
+            events.add(
+                new Event(events.size(), millis * 1_000_000L, process, type, read, node, null));
+          }
+        }
+      }
+    }
+
+    Availability availability = Availability.of(new History(events));
+
+    assertThat(availability.outsideFaults().okRate()).hasValue(1);
+    assertThat(availability.underFaults().okRate()).hasValueCloseTo(2.0 / 3, within(0.001));
+    assertThat(availability.all().okRate()).hasValueCloseTo(5.0 / 6, within(0.01));
   }
 
   @Test

@@ -49,7 +49,7 @@ class OkLatencyTests {
     long[] latencies = new long[1_200_000];
     for (int i = 0; i < latencies.length; i++) {
       latencies[i] = random.nextLong(1L << random.nextInt(1, 50));
-      operations.end(operations.begin(i), i + latencies[i], CompletionKind.OK);
+      operations.end(operations.begin(i, "n1"), i + latencies[i], CompletionKind.OK);
     }
     Arrays.sort(latencies);
     OkLatency latency = OkLatency.of(operations);

@@ -1,6 +1,7 @@
 package dev.ordeal.workload;
 
 import java.util.BitSet;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -66,6 +67,15 @@ public final class Context {
   public Context restrictedTo(int first, int end) {
     int newFrom = Math.min(to, Math.max(from, first));
     return new Context(now, processes, free, newFrom, Math.max(newFrom, Math.min(to, end)));
+  }
+
+  /** Returns the same context, in which the threads that fail the test look busy. */
+  Context withFreeOnly(IntPredicate mayBegin) {
+    BitSet still = new BitSet();
+    for (int thread = from; thread < to; thread++) {
+      still.set(thread, free.get(thread) && mayBegin.test(thread));
+    }
+    return new Context(now, processes, still, from, to);
   }
 
   /** Returns whether the generator may use the thread, and it has no operation under way. */

@@ -41,8 +41,8 @@ public final class Generators {
   }
 
   /**
-   * Lets operations begin at a mean rate over all threads, at random intervals of up to twice the
-   * mean.
+   * Gives each thread an equal share of a rate, at random intervals of up to twice their mean. A
+   * thread that is slow leaves its share unused: the others do not speed up.
    *
    * @param ratePerSecond mean operations a second, more than 0
    */

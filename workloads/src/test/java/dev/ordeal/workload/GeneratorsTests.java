@@ -17,6 +17,7 @@ import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,28 @@ class GeneratorsTests {
 
     assertThat(invocations(events).size()).isBetween(3_800, 4_200);
     assertThat(events.get(events.size() - 1).time()).isLessThan(20_100_000_000L);
+  }
+
+  @Test
+  void stagger_gives_no_thread_the_share_of_one_that_is_busy() {
+    Generator generator = stagger(300, 1, many("a", 1));
+    BitSet onlyFirst = BitSet.valueOf(new long[] {1});
+    int operations = 0;
+    for (long now = 0; now < 20_000_000_000L; ) {
+      switch (generator.next(new Context(now, new int[] {0, 1, 2}, onlyFirst))) {
+        case Step.Emit emit -> {
+          generator = emit.rest();
+          operations++;
+        }
+        case Step.Later later -> {
+          generator = later.rest();
+          now = later.atNanos();
+        }
+        case Step.Done _ -> throw new AssertionError("it is never done");
+      }
+    }
+
+    assertThat(operations).isBetween(1_900, 2_100);
   }
 
   @Test

@@ -77,7 +77,7 @@ class StoredFilesTests {
         .containsExactly("paxos", "sim", "register", "kill:leader@500ms+1s", "1");
     assertThat(run.figures())
         .usingCharset(UTF_8)
-        .hasContent(summary.figures().orElseThrow().json());
+        .hasContent(withoutRates(summary.figures().orElseThrow().json()));
     assertThat(TraceJson.read(run.path())).contains(new Trace(hash, events));
   }
 
@@ -123,9 +123,9 @@ class StoredFilesTests {
 
     String page = Files.readString(HtmlReport.write(run));
 
-    assertThat(run.figures())
+    assertThat(release.run(Release.INVALID).resolve("figures.json"))
         .usingCharset(UTF_8)
-        .hasSameTextualContentAs(release.run(Release.INVALID).resolve("figures.json"), UTF_8);
+        .hasContent(withoutRates(Files.readString(run.figures())));
     assertThat(page)
         .contains("<h2>Counterexample", "<h2>Checkers", "<h2>Keys", "<h2>Faults")
         .contains("process 0 read 1", "leader: n1 | n2 n3", "--plant F01")
@@ -310,5 +310,10 @@ class StoredFilesTests {
 
     assertThat(seeds).map(SeedPath::toString).containsExactly(paths.split(" ", -1));
     assertThat(copy.path()).usingCharset(UTF_8).hasSameTextualContentAs(stored, UTF_8);
+  }
+
+  /** These releases stored only the counts of a period. */
+  private static String withoutRates(String figures) {
+    return figures.replaceAll(",\\s+\"(okRate|answeredRate)\" : [\\w.]+", "");
   }
 }
