@@ -71,8 +71,7 @@ public record ConditionResult(
     why.add(proportion(met, values.length, confidence));
     why.add(spread(condition, values, confidence));
     if (!(condition.in() instanceof Condition.Difference)) {
-      double[] control =
-          values(repetitions, each -> each.control().map(condition::value).orElse(null));
+      double[] control = controlValues(condition, repetitions);
       if (control.length > 0) {
         why.add("control group: " + spread(condition, control, confidence));
       }
@@ -105,6 +104,15 @@ public record ConditionResult(
       }
     }
     return new ConditionResult(condition.words(), outcome, String.join("; ", why), advice);
+  }
+
+  /** Returns the same figures with an unknown outcome. */
+  ConditionResult undecided(String reason) {
+    return new ConditionResult(condition, Outcome.UNKNOWN, why, reason);
+  }
+
+  static double[] controlValues(Condition condition, List<Repetition> repetitions) {
+    return values(repetitions, each -> each.control().map(condition::value).orElse(null));
   }
 
   private static double[] values(List<Repetition> repetitions, Function<Repetition, Double> value) {

@@ -6,6 +6,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.drive.MissedAims;
 import dev.ordeal.harness.plan.TrialDetails;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.shell.Shell;
@@ -68,7 +69,8 @@ public final class Experiment {
     TrialPlan plan = file.plan(registry, options.store());
     Optional<TrialPlan> control = file.controlPlan(registry, options.store());
     RunDirectory directory =
-        new RunStore(options.store().resolve(EXPERIMENTS)).create(file.name(), Instant.now());
+        new RunStore(options.store().resolve(EXPERIMENTS))
+            .create(RunStore.folderName(file.name()), Instant.now());
     listener.begins(file, plan.nemesis().text(), directory.path());
     SplittableRandom seeds = new SplittableRandom(options.seed());
     List<Repetition> repetitions = new ArrayList<>();
@@ -100,7 +102,12 @@ public final class Experiment {
         options.command(),
         directory,
         repetitions,
-        conditions(file, repetitions),
+        conditions(
+            file,
+            repetitions,
+            control
+                .filter(other -> !other.nemesis().text().equals(plan.nemesis().text()))
+                .isPresent()),
         doubts(file, repetitions));
   }
 
@@ -161,7 +168,7 @@ public final class Experiment {
           Optional.of(result.verdict().status()),
           oneLine(result.verdict().reason()),
           metrics,
-          unseen(availability, plan.nemesis().timetable().size()),
+          unseen(availability, plan.nemesis().timetable().size(), result.run()),
           Optional.of(result.run().path()),
           plan.command(),
           Optional.empty());
@@ -170,7 +177,7 @@ public final class Experiment {
         throw e;
       }
       return failed(number, plan, e.getMessage(), path.get());
-    } catch (RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       return failed(number, plan, Secrets.masked("the harness failed: " + e), path.get());
     }
   }
@@ -188,8 +195,9 @@ public final class Experiment {
         Optional.empty());
   }
 
-  private static List<String> unseen(Availability availability, int faults) {
-    List<String> unseen = new ArrayList<>();
+  private static List<String> unseen(Availability availability, int faults, RunDirectory run)
+      throws IOException {
+    List<String> unseen = new ArrayList<>(MissedAims.in(run.history()));
     availability.faults().stream()
         .map(each -> each.fault())
         .filter(each -> !each.observed())
@@ -202,12 +210,12 @@ public final class Experiment {
   }
 
   private static List<ConditionResult> conditions(
-      ExperimentFile file, List<Repetition> repetitions) {
+      ExperimentFile file, List<Repetition> repetitions, boolean controlHasOtherFaults) {
     List<Repetition> ran = repetitions.stream().filter(each -> each.verdict().isPresent()).toList();
     List<ConditionResult> results = new ArrayList<>();
     results.add(verdict(ran, file.confidence()));
     for (Condition condition : file.steadyState()) {
-      results.add(ConditionResult.of(condition, ran, file.confidence()));
+      results.add(Blame.judged(condition, ran, file.confidence(), controlHasOtherFaults));
     }
     return results;
   }

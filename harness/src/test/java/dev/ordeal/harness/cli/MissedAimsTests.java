@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MissedAimsTests {
   @TempDir Path store;
 
-  private String test(int nodes, String nemesis) {
+  private Result test(int nodes, String nemesis) {
     Result result =
         Result.of(
             "test",
@@ -26,7 +26,7 @@ class MissedAimsTests {
             "--name=t",
             "--store=" + store);
     assertThat(result.err()).isEmpty();
-    return result.out();
+    return result;
   }
 
   @ParameterizedTest
@@ -40,12 +40,23 @@ class MissedAimsTests {
   void the_closing_lines_and_the_report_say_so(int nodes, String fault, String why) {
     String remark = fault + " missed its aim: " + why;
 
-    assertThat(test(nodes, "kill:all@1s+3s," + fault + "@3s+500ms")).contains("note: " + remark);
+    Result result = test(nodes, "kill:all@1s+3s," + fault + "@3s+500ms");
+
+    assertThat(result.out()).contains("note: " + remark, "unknown: No aimed fault hit: " + remark);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(store.resolve("t/latest/report.html")).content(UTF_8).contains(remark);
   }
 
   @Test
   void a_fault_that_hit_the_leader_has_no_remark() {
-    assertThat(test(3, "kill:leader@2s+1s")).doesNotContain("missed");
+    assertThat(test(3, "kill:leader@2s+1s").out()).doesNotContain("missed");
+  }
+
+  @Test
+  void one_hit_is_enough_for_a_verdict() {
+    Result result = test(3, "pause:leader@200ms+300ms,kill:all@1s+3s,pause:leader@3s+500ms");
+
+    assertThat(result.out()).contains("missed its aim");
+    assertThat(result.exitCode()).as("%s", result).isZero();
   }
 }

@@ -57,6 +57,9 @@ public final class NemesisProcess {
 
   private final MissedAims missedAims = new MissedAims();
 
+  /** How each fault that is about to begin misses its aim, by its number. */
+  private final Map<Integer, String> misses = new LinkedHashMap<>();
+
   /** The cluster if it is simulated, and so counts the calls that meet a disk fault. */
   private final Optional<MachineCluster<?>> simulated;
 
@@ -128,6 +131,11 @@ public final class NemesisProcess {
     return missedAims.remarks();
   }
 
+  /** Returns a doubt if all aimed faults have missed. */
+  public Optional<Doubt> doubt() {
+    return missedAims.doubt();
+  }
+
   private void pump() {
     if (wake != null) {
       wake.cancel();
@@ -179,7 +187,9 @@ public final class NemesisProcess {
                   begin.follows() ? previousVictims() : List.of(),
                   cluster.programs(),
                   cluster.machines());
-          missedAims.accept(begin.fault(), context);
+          missedAims
+              .accept(begin.fault(), context)
+              .ifPresent(how -> misses.put(begin.number(), how));
           FaultInjection injection =
               Victims.choose(begin.fault(), context, begin.seed(), inForce.values());
           begin(begin.number(), injection);
@@ -272,6 +282,7 @@ public final class NemesisProcess {
     value.put("fault", injection.family());
     value.put("what", injection.what());
     value.putAll(injection.details());
+    Optional.ofNullable(misses.remove(number)).ifPresent(how -> value.put(MissedAims.FIELD, how));
     if (unobserved.remove(number)) {
       injection
           .effectSoFar()

@@ -286,6 +286,7 @@ final class TrialRunner {
     stalls.doubts().stream().map(Doubt::of).forEach(all::add);
     finalPhase.map(FinalPhase::doubts).ifPresent(all::addAll);
     all.addAll(driven.course().typedDoubts());
+    running.flatMap(trial -> trial.nemesis().doubt()).ifPresent(all::add);
     RaceReport races = RaceReport.NONE;
     List<String> gaps = List.of();
     List<Connection> connections = List.of();
