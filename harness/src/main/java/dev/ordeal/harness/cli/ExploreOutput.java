@@ -358,7 +358,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
             .max(
                 Comparator.comparing(
                     each -> each.shrunk().orElseThrow().failure(),
-                    Comparator.comparing(Failure::isLoss).thenComparing(Failure::isWrongAnswer)));
+                    Failure.BY_HARM.thenComparing(Failure::isWrongAnswer)));
     if (worst.isPresent()) {
       say(
           "\n"

@@ -252,8 +252,10 @@ final class ReplayCommand implements Callable<Integer> {
       Failure expected = again.expected().get();
       Optional<Failure> found = Failure.of(result.violations(), result.verdict());
       text.append(
-          found.filter(expected::isShownBy).isPresent()
-              ? "failed as expected: " + expected.expectation() + "\n"
+          found.filter(each -> each.meets(expected)).isPresent()
+              ? "failed as expected: "
+                  + found.filter(expected::isWorseThan).orElse(expected).expectation()
+                  + "\n"
               : "did NOT fail as expected: expected "
                   + expected.expectation()
                   + ", found "
@@ -268,7 +270,7 @@ final class ReplayCommand implements Callable<Integer> {
     return (again.trace().isPresent() && !again.trace().equals(result.trace()))
         || again
             .expected()
-            .filter(expected -> found.filter(expected::isShownBy).isEmpty())
+            .filter(expected -> found.filter(each -> each.meets(expected)).isEmpty())
             .isPresent();
   }
 

@@ -18,6 +18,9 @@ public record Anomaly(String kind, String headline, List<Involved> involved) {
   /** The kind of a violation for which the field has no name. */
   public static final String NOT_LINEARIZABLE = "not linearizable";
 
+  /** The kind of a write that some node lacks in the end, while another still returns it. */
+  public static final String STALE_REPLICA = "stale replica";
+
   /**
    * An operation that has a part in an anomaly.
    *

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -179,11 +180,12 @@ final class LastWriteWins implements Invariant<LastWriteWins.Key> {
     for (Seen read : last) {
       if (greatest != null && !writes.follows(read.shown(), greatest.shown())) {
         wrong.add(
-            Anomaly.of(
-                "lost write",
-                "in the end " + returned(read) + ", but " + wrote(greatest) + " had a higher stamp",
-                new Involved("wrong", read.call()),
-                new Involved("lost", greatest.call())));
+            missed(
+                read,
+                greatest,
+                last.stream()
+                    .filter(other -> writes.follows(other.shown(), greatest.shown()))
+                    .findFirst()));
       } else if (!Objects.equals(read.shown().value(), last.get(0).shown().value())) {
         wrong.add(
             Anomaly.of(
@@ -194,6 +196,25 @@ final class LastWriteWins implements Invariant<LastWriteWins.Key> {
       }
     }
     return wrong;
+  }
+
+  /** A write that a final read misses is lost only if no other final read has it. */
+  private static Anomaly missed(Seen read, Seen write, Optional<Seen> current) {
+    String words = "in the end " + returned(read) + ", but " + wrote(write) + " had a higher stamp";
+    Involved wrong = new Involved("wrong", read.call());
+    return current
+        .map(other ->
+            Anomaly.of(
+                Anomaly.STALE_REPLICA,
+                "%s, and %s was up to date; Ordeal watched until %s that write"
+                    .formatted(
+                        words,
+                        Observed.who(other.call()),
+                        Phrases.after(write.call(), read.call())),
+                wrong,
+                new Involved("missing", write.call())))
+        .orElseGet(
+            () -> Anomaly.of("lost write", words, wrong, new Involved("lost", write.call())));
   }
 
   private static Anomaly invented(Seen read) {

@@ -1,5 +1,6 @@
 package dev.ordeal.check.invariant;
 
+import dev.ordeal.check.anomaly.Observed;
 import dev.ordeal.history.Call;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Follows each element of one set through every read of all elements. */
@@ -81,6 +83,13 @@ final class SetElements {
     boolean isLost() {
       return missedOnceKnown()
           && (lastPresent == null || lastPresent.callIndex() < lastAbsent.callIndex());
+    }
+
+    /** Returns a read of another node that had it while the last read missed it. */
+    Optional<Call> stillReturnedBy() {
+      return Optional.ofNullable(lastPresent)
+          .filter(read -> !Observed.who(read).equals(Observed.who(lastAbsent)))
+          .filter(read -> read.returnIndex() > lastAbsent.callIndex());
     }
 
     /** Returns how long reads missed it after it was known, though it was there in the end. */

@@ -18,7 +18,8 @@ import java.util.Set;
  * elements of {@code add} with the results of {@code read}, which returns the whole set.
  *
  * <p>An element is known once its add was acknowledged or a read returned it. The element is lost
- * if the last read that began after this does not return it. The element is late if an earlier one
+ * if the last read that began after this does not return it; if another node returned it at the
+ * same time, the replica is only stale, which is invalid too. The element is late if an earlier one
  * of these reads does not return it but the last one does; the verdict mentions late elements and
  * stays valid. An element that a read returns twice, or that no operation added, is invalid.
  */
@@ -41,6 +42,7 @@ final class SetFull implements Invariant<SetElements> {
   /** The elements of all sets together. */
   private static final class Sum {
     private final List<Element> lost = new ArrayList<>();
+    private final List<Element> stale = new ArrayList<>();
     private long acknowledged;
     private long known;
     private long read;
@@ -60,7 +62,7 @@ final class SetFull implements Invariant<SetElements> {
       late += element.lateNanos() > 0 ? 1 : 0;
       latestNanos = Math.max(latestNanos, element.lateNanos());
       if (element.isLost()) {
-        lost.add(element);
+        (element.stillReturnedBy().isPresent() ? stale : lost).add(element);
       }
     }
   }
@@ -71,6 +73,9 @@ final class SetFull implements Invariant<SetElements> {
     List<Finding> wrong = new ArrayList<>();
     if (!sum.lost.isEmpty()) {
       wrong.add(lost(sum, sets.size()));
+    }
+    if (!sum.stale.isEmpty()) {
+      wrong.add(stale(sum.stale));
     }
     for (SetElements set : sets) {
       addOdd("element never added", set.unexpected(), wrong);
@@ -150,6 +155,29 @@ final class SetFull implements Invariant<SetElements> {
             sum.lost.stream().map(Element::add).toList(),
             sum.lost.stream().map(Element::shownBy).toList(),
             allAcknowledged ? "acknowledged" : "acknowledged or read"));
+  }
+
+  private static Finding stale(List<Element> elements) {
+    Element first = elements.getFirst();
+    Call present = first.stillReturnedBy().orElseThrow();
+    Call missing = first.missingFrom();
+    return Finding.invalid(
+        Anomaly.of(
+            Anomaly.STALE_REPLICA,
+            "%s returned %s in its last read of %s, but %s did not; Ordeal watched until %s it was %s"
+                .formatted(
+                    Observed.who(present),
+                    Action.inWords(first.add().operation().value()),
+                    Observed.object(missing, "set"),
+                    Observed.who(missing),
+                    Phrases.after(first.shownBy(), missing),
+                    first.isAcknowledged() ? "added" : "first read"),
+            new Involved("missing", first.add()),
+            new Involved("read with it", present),
+            new Involved("read without it", missing)),
+        elements.size() == 1
+            ? ""
+            : "That holds for " + Phrases.count(elements.size(), "element") + ".");
   }
 
   private static String one(Element element) {

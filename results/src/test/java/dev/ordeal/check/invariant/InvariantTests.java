@@ -63,6 +63,19 @@ class InvariantTests {
   }
 
   @Test
+  void an_element_that_another_node_returns_at_the_same_time_is_not_lost() {
+    assertInvalid(
+        "set-full",
+        "Stale replica: process 2 returned 1 in its last read of the set, but process 3 did not;"
+            + " Ordeal watched until 400 ms after it was added.",
+        added(1L)
+            .invoke(2, "read", null)
+            .invoke(3, "read", null)
+            .end(2, EventType.OK, List.of(1L))
+            .end(3, EventType.OK, List.of()));
+  }
+
+  @Test
   void nothing_is_an_element_that_can_be_lost() {
     assertInvalid(
         "set-full",

@@ -53,8 +53,13 @@ class LastWriteWinsTests {
 
     assertThat(end(story.copy().on("k"), n1(null, 11), n2(null, 0))).startsWith(VALID);
     assertThat(end(story, n1(null, 11), n2(5L, 10)))
+        .isEqualTo(
+            "invalid: Stale replica: in the end process 9 returned k = 5, but the deletion of k"
+                + " through process 1 had a higher stamp, and process 8 was up to date; Ordeal"
+                + " watched until 400 ms after that write.");
+    assertThat(end(story().ok(1, "eventual-delete", null, n1(null, 11)), n1(5L, 10), n2(5L, 10)))
         .startsWith(
-            "invalid: Lost write: in the end process 9 returned k = 5, but the deletion of k");
+            "invalid: Lost write: in the end process 8 returned k = 5, but the deletion of k");
   }
 
   @Test

@@ -238,7 +238,7 @@ public final class Explorer {
   static boolean hasBothKinds(ExplorationProgress progress) {
     boolean other = progress.findings().stream().anyMatch(each -> !each.failure().isWrongAnswer());
     return progress.findings().stream()
-        .filter(each -> each.failure().isLoss())
+        .filter(each -> each.failure().isLasting())
         .anyMatch(each -> other || progress.nanos() - each.afterNanos() > OTHER_KIND_NANOS);
   }
 

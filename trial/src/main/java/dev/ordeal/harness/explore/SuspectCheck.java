@@ -73,7 +73,7 @@ final class SuspectCheck {
 
   /** Returns whether another failure is at least as severe as the suspect. */
   static boolean replaces(Failure other, Failure suspect) {
-    return !suspect.isLoss()
+    return !suspect.isLasting()
         && (suspect.isWrongAnswer() ? other.isWrongAnswer() : !other.isStall());
   }
 

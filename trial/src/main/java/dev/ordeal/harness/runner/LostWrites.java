@@ -3,25 +3,26 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
+import dev.ordeal.check.anomaly.Observed;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.Call;
-import dev.ordeal.history.Event;
-import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import dev.ordeal.model.Action;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
- * Tells a lost write from a stale read, which look alike to the checker. A walk can, since in the
- * end it gives each node time to catch up and asks it again.
+ * Tells a lost write, a stale replica and a stale read apart, which look alike to the checker. A
+ * walk can, since in the end it gives each node time to catch up and asks it again.
  */
 public final class LostWrites {
+  private static final Set<String> LOST_ELEMENTS = Set.of("lost element", "lost elements");
+
   private LostWrites() {}
 
   /** Returns whether a trial with this script and verdict can have a lost write to name. */
@@ -31,11 +32,17 @@ public final class LostWrites {
         && !script.inspection().stops();
   }
 
-  /** Returns the verdict with a stale read renamed, if the change that it missed is lost. */
+  /** Returns the verdict with a stale read renamed, if some node never got the missed change. */
   public static Verdict named(Verdict verdict, History history) {
-    Optional<Anomaly> loss = loss(verdict, history);
-    if (loss.isEmpty() || !(verdict instanceof Verdict.Invalid invalid)) {
+    if (!(verdict instanceof Verdict.Invalid invalid)) {
       return verdict;
+    }
+    Optional<Anomaly> loss = loss(verdict, history);
+    if (loss.isEmpty()) {
+      return staleSet(invalid, history)
+          .<Verdict>map(
+              stale -> new Verdict.Invalid(stale.headline(), invalid.findings(), null, stale))
+          .orElse(verdict);
     }
     Counterexample stale = invalid.counterexample();
     Anomaly lost = loss.get();
@@ -61,18 +68,18 @@ public final class LostWrites {
 
   /**
    * Describes the lost write, if there is one. A write is lost if the failing read missed it, and
-   * some node still did not return it after the last fault had ended.
+   * no node returned it in the end.
    */
   public static Optional<String> describe(Verdict verdict, History history) {
-    return loss(verdict, history).map(Anomaly::headline);
+    return loss(verdict, history)
+        .filter(anomaly -> !anomaly.kind().equals(Anomaly.STALE_REPLICA))
+        .map(Anomaly::headline);
   }
 
   private static Optional<Anomaly> loss(Verdict verdict, History history) {
     if (!(verdict instanceof Verdict.Invalid invalid)
         || invalid.counterexample() == null
-        || !invalid.counterexample().unplaced().operation().f().equals("read")
-        // A walk that is cut short leaves its faults in force.
-        || count(history, "start-") != count(history, "stop-")) {
+        || !invalid.counterexample().unplaced().operation().f().equals("read")) {
       return Optional.empty();
     }
     Call wrong = invalid.counterexample().unplaced();
@@ -86,36 +93,41 @@ public final class LostWrites {
                 call.outcome() == Call.Outcome.OK
                     || (call.indeterminate() && call.operation().f().equals("delete")))
             .reduce((earlier, later) -> later);
-    long healedAt =
-        history.events().stream()
-            .filter(Event::isNemesis)
-            .mapToLong(Event::time)
-            .reduce(0, Math::max);
-    Map<String, List<Call>> reads =
-        done.stream()
-            .filter(call ->
-                isRead(call)
-                    && Objects.equals(call.operation().key(), key)
-                    && call.returnTime() >= healedAt)
-            .collect(
-                Collectors.groupingBy(
-                    call -> String.valueOf(call.node()), TreeMap::new, Collectors.toList()));
+    LastReads reads = LastReads.of(history, key);
     List<Anomaly.Involved> involved = invalid.counterexample().anomaly().involved();
     boolean isDeleted = change.filter(call -> call.operation().f().equals("delete")).isPresent();
-    String empty = nodes(reads, own -> own.get(own.size() - 1).result() == null);
-    if (!isDeleted && !empty.isEmpty()) {
+    String empty = isDeleted ? "" : reads.nodes(own -> own.getLast().result() == null);
+    String old =
+        wrong.result() == null || change.filter(call -> replaces(call, wrong)).isEmpty()
+            ? ""
+            : reads.nodes(own -> staysWith(wrong.result(), own, done));
+    if (empty.isEmpty() && old.isEmpty()) {
+      return Optional.empty();
+    }
+    Object stale = empty.isEmpty() ? wrong.result() : null;
+    Set<Object> newest = newestValues(history, key);
+    newest.remove(stale);
+    String current = reads.nodes(own -> newest.contains(own.getLast().result()));
+    if (!current.isEmpty()) {
+      return Optional.of(
+          Anomaly.of(
+              Anomaly.STALE_REPLICA,
+              "%s was up to date at %s, but still %s at %s after Ordeal had watched for %s without a fault"
+                  .formatted(
+                      key,
+                      current,
+                      stale == null ? "missing" : "had the old value " + Action.inWords(stale),
+                      stale == null ? empty : old,
+                      reads.watched(change)),
+              involved));
+    }
+    if (!empty.isEmpty()) {
       return Optional.of(
           Anomaly.of(
               "lost write",
               "the value of %s was still missing at %s after all faults had ended"
                   .formatted(key, empty),
               involved));
-    }
-    String old = nodes(reads, own -> staysWith(wrong.result(), own, done));
-    if (wrong.result() == null
-        || old.isEmpty()
-        || change.filter(call -> replaces(call, wrong)).isEmpty()) {
-      return Optional.empty();
     }
     return Optional.of(
         Anomaly.of(
@@ -129,10 +141,68 @@ public final class LostWrites {
             involved));
   }
 
-  private static String nodes(Map<String, List<Call>> reads, Predicate<List<Call>> chosen) {
-    return reads.keySet().stream()
-        .filter(node -> chosen.test(reads.get(node)))
-        .collect(Collectors.joining(" "));
+  /**
+   * Returns what a key may hold in the end: the value of each change that none is known to follow.
+   */
+  private static Set<Object> newestValues(History history, String key) {
+    List<Call> changes =
+        history.calls().stream()
+            .filter(call -> !isRead(call) && Objects.equals(call.operation().key(), key))
+            .filter(call -> call.outcome() != Call.Outcome.FAIL)
+            .toList();
+    long lastBegun =
+        changes.stream()
+            .filter(call -> !call.indeterminate())
+            .mapToLong(Call::callIndex)
+            .max()
+            .orElse(-1);
+    Set<Object> values = new HashSet<>();
+    changes.stream()
+        .filter(call -> (call.indeterminate() ? call.callIndex() : call.returnIndex()) > lastBegun)
+        .forEach(call -> values.add(left(call)));
+    return values;
+  }
+
+  private static Object left(Call change) {
+    Object value = change.operation().value();
+    return change.operation().f().equals("cas") ? ((List<?>) value).get(1) : value;
+  }
+
+  /** The checker of sets calls an element lost if the very last read misses it. */
+  private static Optional<Anomaly> staleSet(Verdict.Invalid invalid, History history) {
+    Anomaly found = invalid.anomaly();
+    if (invalid.counterexample() != null
+        || found == null
+        || !LOST_ELEMENTS.contains(found.kind())) {
+      return Optional.empty();
+    }
+    List<Anomaly> stale = new ArrayList<>();
+    for (Anomaly.Involved each : found.involved()) {
+      Call add = each.call();
+      if (isRead(add)) {
+        continue;
+      }
+      LastReads reads = LastReads.of(history, add.operation().key());
+      Predicate<List<Call>> hasIt =
+          own ->
+              own.getLast().result() instanceof List<?> all
+                  && all.contains(add.operation().value());
+      if (reads.nodes(hasIt).isEmpty()) {
+        return Optional.empty();
+      }
+      stale.add(
+          Anomaly.of(
+              Anomaly.STALE_REPLICA,
+              "%s was in %s at %s, but still missing at %s after Ordeal had watched for %s without a fault"
+                  .formatted(
+                      Action.inWords(add.operation().value()),
+                      Observed.object(add, "set"),
+                      reads.nodes(hasIt),
+                      reads.nodes(hasIt.negate()),
+                      reads.watched(Optional.of(add))),
+              new Anomaly.Involved("missing", add)));
+    }
+    return stale.stream().findFirst();
   }
 
   private static boolean isRead(Call call) {
@@ -141,11 +211,9 @@ public final class LostWrites {
 
   /** Returns whether a change was acknowledged before a read, and left another value. */
   private static boolean replaces(Call change, Call read) {
-    Object value = change.operation().value();
-    Object left = change.operation().f().equals("cas") ? ((List<?>) value).get(1) : value;
     return !change.indeterminate()
         && change.returnIndex() < read.callIndex()
-        && !Objects.equals(left, read.result());
+        && !Objects.equals(left(change), read.result());
   }
 
   /** Returns whether a node's reads end with a value that it had before another write was made. */
@@ -161,14 +229,5 @@ public final class LostWrites {
         && done.stream()
             .anyMatch(call ->
                 !isRead(call) && call.callIndex() > since && call.returnIndex() < last.callIndex());
-  }
-
-  private static long count(History history, String verb) {
-    return history.events().stream()
-        .filter(event ->
-            event.isNemesis()
-                && event.type() == EventType.INVOKE
-                && event.operation().f().startsWith(verb))
-        .count();
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.drive.CopyComparison;
 import dev.ordeal.harness.drive.LivenessFailure;
@@ -12,6 +13,7 @@ import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.History;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.secret.Secrets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,11 +49,15 @@ public record Failure(String kind, String words, String cause) {
 
   /** Which of these a missing write shows as depends on the operations that happen to follow it. */
   private static final Set<String> MISSED_WRITES =
-      Set.of(LOST, "stale read", "stale compare-and-set", "lost update");
+      Set.of(LOST, Anomaly.STALE_REPLICA, "stale read", "stale compare-and-set", "lost update");
 
   /** The kinds whose sentence quotes the program. */
   private static final List<String> QUOTING =
       List.of(LivenessFailure.CANNOT_START, "assert", "deadlock", "spin", CRASH);
+
+  /** Orders failures by what became of a confirmed write, the mildest first. */
+  public static final Comparator<Failure> BY_HARM =
+      Comparator.comparing(Failure::isLoss).thenComparing(Failure::isLasting);
 
   /** Masks the secrets that a program's words may hold. */
   public Failure {
@@ -75,9 +81,22 @@ public record Failure(String kind, String words, String cause) {
    */
   public boolean isShownBy(Failure other) {
     if (missesWrite() && other.missesWrite() && !cause.equals(LOST_DELETION)) {
-      return !isLoss() || (other.isLoss() && !other.cause.equals(LOST_DELETION));
+      return !isWorseThan(other) && !(isLoss() && other.cause.equals(LOST_DELETION));
     }
     return kind.equals(other.kind) && (cause.isEmpty() || cause.equals(other.cause));
+  }
+
+  /**
+   * Returns whether a scenario that expects the other failure still fails in its way. Stored
+   * scenarios expect a loss also where only some replicas lack the write.
+   */
+  public boolean meets(Failure expected) {
+    return expected.isShownBy(this) || (expected.isLoss() && cause.equals(Anomaly.STALE_REPLICA));
+  }
+
+  /** A loss is worse than a replica that stays stale, and that is worse than all else. */
+  public boolean isWorseThan(Failure other) {
+    return BY_HARM.compare(this, other) > 0;
   }
 
   private boolean missesWrite() {
@@ -177,9 +196,14 @@ public record Failure(String kind, String words, String cause) {
         .strip();
   }
 
-  /** Returns whether a confirmed write was still missing after all faults had ended. */
+  /** Returns whether no node returned a confirmed write after all faults had ended. */
   public boolean isLoss() {
     return cause.equals(LOST) || LOST_CHANGES.contains(cause);
+  }
+
+  /** Returns whether some node still lacked a confirmed write after all faults had ended. */
+  public boolean isLasting() {
+    return isLoss() || cause.equals(Anomaly.STALE_REPLICA);
   }
 
   /** Returns whether clients got a wrong answer. */

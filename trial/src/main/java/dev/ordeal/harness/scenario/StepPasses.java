@@ -124,7 +124,7 @@ final class StepPasses {
     // If the failing write is known, drop the beginning first: that makes the other runs short.
     boolean startsLater = wasSeenMidway && startLater();
     // Only damaged data can go unnoticed for long.
-    if (!wasSeenMidway || shrinker.best().failure().isLoss()) {
+    if (!wasSeenMidway || shrinker.best().failure().isLasting()) {
       endSooner();
     }
     if (!startsLater) {

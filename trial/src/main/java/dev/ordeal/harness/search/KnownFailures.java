@@ -102,9 +102,11 @@ record KnownFailures(
         };
     Optional<Path> run = Optional.empty();
     boolean isWorse =
-        runs.example().filter(each -> each.failure().isLoss()).isPresent()
-            && checked.scenario.cause().isPresent()
-            && !checked.scenario.expectedFailure().orElseThrow().isLoss();
+        checked.scenario.cause().isPresent()
+            && runs.example()
+                .filter(each ->
+                    each.failure().isWorseThan(checked.scenario.expectedFailure().orElseThrow()))
+                .isPresent();
     if ((state != State.KNOWN || isWorse) && runs.example().isPresent()) {
       Recheck.Failed failed = runs.example().get();
       run = Optional.of(failed.store(plan.store(), simulator, this::command).path());

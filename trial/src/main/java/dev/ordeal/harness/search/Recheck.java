@@ -210,10 +210,7 @@ public record Recheck(
                   new SearchListener() {
                     @Override
                     public boolean isExpected(Failure failure) {
-                      return scenario
-                          .expectedFailure()
-                          .filter(each -> each.isShownBy(failure))
-                          .isPresent();
+                      return scenario.expectedFailure().filter(failure::meets).isPresent();
                     }
 
                     @Override
@@ -240,7 +237,7 @@ public record Recheck(
   private Recheck with(Scenario variant, RunOutcome outcome) {
     if (outcome.failure().isPresent()) {
       Failed failed = new Failed(Shortcuts.asIn(outcome, variant), outcome.failure().get());
-      return variant.expectedFailure().map(outcome::shows).orElse(true)
+      return variant.expectedFailure().map(failed.failure()::meets).orElse(true)
           ? new Recheck(plus(same, failed), others, valid, doubts, before, needsCount)
           : new Recheck(same, plus(others, failed), valid, doubts, before, needsCount);
     }

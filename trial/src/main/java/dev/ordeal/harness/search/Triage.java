@@ -226,7 +226,9 @@ final class Triage implements SearchListener {
       throws TrialException, IOException, InterruptedException {
     // A stale read can be a duplicate of a lost write, so that must be listed first.
     List<Finding> findings =
-        found.stream().sorted(Comparator.comparing(each -> !each.failure().isLoss())).toList();
+        found.stream()
+            .sorted(Comparator.comparing(Finding::failure, Failure.BY_HARM.reversed()))
+            .toList();
     // The others did not repeat with new classes.
     unsettled.keySet().stream()
         .filter(path -> findings.stream().noneMatch(each -> each.path().equals(path)))

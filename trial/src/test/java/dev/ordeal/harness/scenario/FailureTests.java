@@ -92,4 +92,19 @@ class FailureTests {
     assertThat(write.isShownBy(deletion)).isFalse();
     assertThat(stale.isShownBy(deletion)).isTrue();
   }
+
+  @Test
+  void a_stale_replica_does_not_reproduce_a_loss_but_meets_a_scenario_that_expects_one() {
+    Failure read = new Failure("nonlinearizable-read", "", "stale read");
+    Failure replica = new Failure("nonlinearizable-read", "", Anomaly.STALE_REPLICA);
+    Failure lost = new Failure("nonlinearizable-read", "", "lost");
+
+    assertThat(List.of(read, replica, lost))
+        .filteredOn(replica::isShownBy)
+        .containsExactly(replica, lost);
+    assertThat(List.of(read, replica, lost)).filteredOn(lost::isShownBy).containsExactly(lost);
+    assertThat(List.of(read, replica, lost))
+        .filteredOn(each -> each.meets(lost))
+        .containsExactly(replica, lost);
+  }
 }
