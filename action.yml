@@ -33,6 +33,15 @@ runs:
         # The job keeps its own JDK and its settings.xml.
         set-default: false
         overwrite-settings: false
+    - name: Build Ordeal
+      shell: bash
+      env:
+        ORDEAL_JAVA_HOME: ${{ steps.jdk.outputs.path }}
+        ORDEAL_ACTION_MAVEN: ${{ runner.temp }}/ordeal-maven
+      # Only this step gets the newer Maven, so that the tests keep that of the job.
+      run: |
+        maven=$(JAVA_HOME=$ORDEAL_JAVA_HOME "$GITHUB_ACTION_PATH/.ci/maven" "$ORDEAL_ACTION_MAVEN")
+        PATH=$maven:$PATH "$GITHUB_ACTION_PATH/ordeal" --version
     - name: Run Ordeal
       shell: bash
       working-directory: ${{ inputs.working-directory }}

@@ -1,4 +1,4 @@
-# Builds and tests a change, then puts it on trial for a few minutes. Copy it with .github/nightly.yml.
+# Builds and tests a change, then puts it on trial for a few minutes. Copy it with .ci/maven and .github/nightly.yml.
 name: ci
 
 on:
@@ -27,14 +27,19 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Bring Maven 3.10
+        run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Allow the namespaces of local nodes
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Pull the images that tests start
         run: docker pull debian:bookworm-slim && docker pull debian:trixie-slim
       - name: Install micromamba for Kubernetes from conda-forge
+        env:
+          GH_TOKEN: ${{ github.token }}
         run: |
-          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
-          echo "$RUNNER_TEMP/micromamba/bin" >> "$GITHUB_PATH"
+          mkdir "$RUNNER_TEMP/micromamba" && cd "$RUNNER_TEMP/micromamba"
+          gh release download --repo mamba-org/micromamba-releases --pattern micromamba-linux-64 --output micromamba
+          chmod +x micromamba && pwd >>"$GITHUB_PATH"
       - name: Build and test
         run: sudo --preserve-env env "PATH=$PATH" .ci/run && sudo chown -R "$USER" .
       - name: A short trial of what was built

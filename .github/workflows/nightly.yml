@@ -1,5 +1,5 @@
 # New trials every night, on several machines that share them without speaking to one another.
-# For your own system, copy the jobs night and whole, and .github/nightly.yml with its matrix.
+# For your own system, copy the jobs night and whole, .ci/maven, and .github/nightly.yml with its matrix.
 # The other jobs test Ordeal itself.
 name: nightly
 
@@ -35,6 +35,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Bring Maven 3.10
+        run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       # Earlier nights to compare with, and the failures to begin with. A cache cannot be changed,
       # so each night writes a new one and reads the newest.
       - name: Bring the nights before
@@ -85,13 +87,18 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Bring Maven 3.10
+        run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Install what only one area needs
         if: matrix.area == 'packaging' || matrix.area == 'knossos'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends mariadb-server galera-4 rsync rabbitmq-server leiningen
       - name: Install micromamba for Kubernetes and the samples from conda-forge
+        env:
+          GH_TOKEN: ${{ github.token }}
         run: |
-          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
-          echo "$RUNNER_TEMP/micromamba/bin" >> "$GITHUB_PATH"
+          mkdir "$RUNNER_TEMP/micromamba" && cd "$RUNNER_TEMP/micromamba"
+          gh release download --repo mamba-org/micromamba-releases --pattern micromamba-linux-64 --output micromamba
+          chmod +x micromamba && pwd >>"$GITHUB_PATH"
       - name: Run the area
         env:
           AREA: ${{ matrix.area }}
@@ -119,6 +126,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Bring Maven 3.10
+        run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Ask which JDK is the newest
         id: newest
         run: |
@@ -151,6 +160,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Bring Maven 3.10
+        run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Install what the test programs need
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends golang-go python3-psutil
       - name: Run the tests of the simulated kernel
@@ -194,6 +205,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Bring Maven 3.10
+        run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Search each version with a published bug five times
         if: ${{ !startsWith(matrix.rows, 'paxos') }}
         env:
@@ -222,6 +235,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Bring Maven 3.10
+        run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Bring what the shards left
         uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:

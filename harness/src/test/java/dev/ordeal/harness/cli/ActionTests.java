@@ -90,8 +90,13 @@ class ActionTests {
   }
 
   private int run(Map<String, String> inputs, Map<String, String> ofJob) throws Exception {
+    return runStep("Run Ordeal", inputs, ofJob);
+  }
+
+  private int runStep(String name, Map<String, String> inputs, Map<String, String> ofJob)
+      throws Exception {
     Map<?, ?> step =
-        steps().stream().filter(each -> each.containsKey("run")).findFirst().orElseThrow();
+        steps().stream().filter(each -> name.equals(each.get("name"))).findFirst().orElseThrow();
     String folder = evaluated(Objects.toString(step.get("working-directory"), "."), inputs);
     ProcessBuilder shell =
         new ProcessBuilder(
@@ -141,7 +146,8 @@ class ActionTests {
   @Test
   @Tag("commands")
   void a_trial_is_run_and_its_run_kept() throws Exception {
-    assertThat(run("--on sim --time-limit 2s --seed 1 --name $(id)", "")).isEqualTo(254);
+    assertThat(run("--on sim --time-limit 2s --seed 1 --name $(id)", "")).isZero();
+    assertThat(directory.resolve("summary.md")).content(UTF_8).contains("trial $(id): ");
     assertThat(run("--on sim --time-limit 2s --seed 1 --name ci", "")).isZero();
 
     assertThat(directory.resolve(RESULTS + "/ci/latest/report.html")).exists();
@@ -205,8 +211,50 @@ class ActionTests {
 
     assertThat(inputs.get("set-default")).isEqualTo(false);
     assertThat(inputs.get("overwrite-settings")).isEqualTo(false);
-    assertThat(((Map<?, ?>) steps().get(1).get("env")).get("ORDEAL_JAVA_HOME"))
-        .isEqualTo("${{ steps." + jdk.get("id") + ".outputs.path }}");
+    assertThat(steps().subList(1, 3))
+        .extracting(step -> (Object) ((Map<?, ?>) step.get("env")).get("ORDEAL_JAVA_HOME"))
+        .containsOnly("${{ steps." + jdk.get("id") + ".outputs.path }}");
+  }
+
+  /** The job's settings name a mirror, which is this machine's local repository. */
+  @Test
+  @Tag("commands")
+  void a_runner_with_maven_3_9_builds_with_3_10_from_the_mirror_of_the_job() throws Exception {
+    Path root = Path.of("..").toRealPath();
+    Files.createSymbolicLink(directory.resolve(".ci"), root.resolve(".ci"));
+    Files.createSymbolicLink(directory.resolve("jdk"), Path.of(System.getProperty("java.home")));
+    program(
+        "ordeal",
+        "mvn -B --version >built-with && mvn -B -q -N -f '%s/pom.xml' validate".formatted(root));
+    Path prepare =
+        program(
+            "prepare",
+            """
+            set -e
+            mvn -B -q dependency:copy -Dartifact=org.apache.maven:apache-maven:3.9.16:tar.gz:bin -DoutputDirectory=.
+            tar -xzf apache-maven-3.9.16-bin.tar.gz
+            PATH=$PWD/apache-maven-3.9.16/bin:$PATH .ci/maven fills-the-mirror
+            mkdir -p home/.m2
+            echo "<settings><mirrors><mirror><id>own</id><mirrorOf>*</mirrorOf>
+              <url>file://$HOME/.m2/repository</url></mirror></mirrors></settings>" >home/.m2/settings.xml
+            """);
+    Process preparing =
+        new ProcessBuilder(prepare.toString())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(preparing.getInputStream().readAllBytes(), UTF_8);
+    assertThat(preparing.waitFor()).as(output).isZero();
+    Map<String, String> ofJob =
+        Map.of(
+            "PATH", directory.resolve("apache-maven-3.9.16/bin") + ":" + System.getenv("PATH"),
+            "MAVEN_OPTS", "-Duser.home=" + directory.resolve("home"));
+
+    assertThat(runStep("Build Ordeal", Map.of(), ofJob)).isZero();
+
+    assertThat(directory.resolve("built-with")).content(UTF_8).contains("Apache Maven 3.10.");
+    assertThat(directory.resolve("home/.m2/repository/org/apache/maven/apache-maven"))
+        .isDirectoryRecursivelyContaining("glob:**-bin.tar.gz");
   }
 
   /** The real launcher builds and runs with stand-ins for Maven and the action's JDK. */

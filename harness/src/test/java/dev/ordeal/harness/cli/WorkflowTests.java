@@ -104,6 +104,14 @@ class WorkflowTests {
     assertThat(ours).isPositive();
   }
 
+  @ParameterizedTest
+  @MethodSource("workflows")
+  void every_job_brings_maven_and_needs_no_conda(Path file) throws Exception {
+    assertThat(((Map<?, ?>) load(file).get("jobs")).values())
+        .allSatisfy(
+            job -> assertThat(job.toString()).contains(".ci/maven ").doesNotContain("CONDA"));
+  }
+
   @Test
   void the_nightly_workflow_runs_every_step_of_the_full_check() throws Exception {
     Value full = Yaml.read(ROOT.resolve(".github/workflows/nightly.yml"));
