@@ -46,5 +46,5 @@
         </table>
         @template.more(rows = availability.faults().size(), max = FaultRow.ROWS_MAX)
     @endif
-    <p class="note">The success rate is the share of operations that completed with ok. Each node and each second counts equally, so a node that is dead or hangs costs its share, however many operations its clients sent. Answered operations also include each compare-and-set that found another value than expected. An operation counts in the period in which the client invoked it. Before and after are the five seconds on either side of a fault, without the time of other faults.</p>
+    <p class="note">The success rate is the share of operations that completed with ok. Each node counts equally, and the time with and without each fault counts by its length. So a node that is dead or hangs costs its share, however many operations its clients sent. Answered operations also include each compare-and-set that found another value than expected. An operation counts in the period in which the client invoked it. Before and after are the five seconds on either side of a fault, without the time of other faults.</p>
 @endif

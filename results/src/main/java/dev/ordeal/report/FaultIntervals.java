@@ -11,7 +11,7 @@ final class FaultIntervals {
   private final long[] begins;
   private final long[] ends;
 
-  /** The first moments after a fault began or ended, in order. */
+  /** When an injection or a healing began or ended, in order. */
   private final long[] changes;
 
   /** Merges overlapping faults into disjoint periods, which include both ends. */
@@ -34,14 +34,21 @@ final class FaultIntervals {
     ends = Arrays.copyOf(to, count);
     changes =
         faults.stream()
-            .flatMapToLong(
-                fault -> LongStream.of(fault.beginNanos(), fault.endNanos(trialEndNanos) + 1))
+            .flatMapToLong(fault ->
+                LongStream.of(
+                    fault.beginNanos(),
+                    fault.inForceNanos(),
+                    fault.healBeginNanos(),
+                    fault.endNanos(trialEndNanos) + 1))
             .distinct()
             .sorted()
             .toArray();
   }
 
-  /** Returns a number for this time, which changes whenever a fault begins or ends. */
+  /**
+   * Returns a number for this time, which changes whenever an injection or a healing begins or
+   * ends.
+   */
   int phase(long nanos) {
     int found = Arrays.binarySearch(changes, nanos);
     return found >= 0 ? found + 1 : -found - 1;

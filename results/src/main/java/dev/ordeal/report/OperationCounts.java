@@ -4,8 +4,8 @@ import java.util.OptionalDouble;
 
 /**
  * The number of operations that clients invoked in a period, by their completion, and the rates
- * that a user would have seen. For those rates each node and each second counts equally, however
- * many operations it had.
+ * that a user would have seen. {@code OperationCounter} says why those are not plain shares of the
+ * counts.
  *
  * @param ok successful operations
  * @param refused operations that the present state did not allow, such as a cas that found another

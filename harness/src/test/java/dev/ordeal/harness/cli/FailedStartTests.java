@@ -42,7 +42,7 @@ class FailedStartTests {
               write: {request: "PUT /${key}", body: "${value}"}
             node:
               %s
-              command: [perl, "${folder}/node.pl", "${host}:${port}"]
+              command: [perl, ./node.pl, "${host}:${port}"]
             """
                 .formatted(
                     limit, environment.equals("docker") ? "image: debian:bookworm-slim" : ""));
