@@ -55,7 +55,7 @@ class RecheckedFindingsTests {
   }
 
   @OrdealSearch
-  void an_accepted_stale_read_does_not_excuse_a_lost_write_of_its_scenario(
+  void an_accepted_stale_read_does_not_excuse_a_stale_replica_of_its_scenario(
       Search search, @TempDir Path known) throws Exception {
     Files.writeString(
         known.resolve("stale.scenario"),
@@ -73,7 +73,7 @@ class RecheckedFindingsTests {
                 .seeds(1)
                 .budget(Duration.ofHours(1))
                 .run())
-        .hasMessageContaining("new: lost write")
+        .hasMessageContaining("new: stale replica")
         .hasMessageContaining("stale.scenario failed in another way");
   }
 
