@@ -24,9 +24,15 @@ final class StartErrors {
 
   private StartErrors() {}
 
-  static TrialException addedTo(TrialException why, Path nodes) {
-    String more = in(nodes, why.getMessage());
-    return more.isEmpty() ? why : new TrialException(why.kind(), why.getMessage() + more, why);
+  /** Adds them before the advice, if the message ends with one, since that ends in a command. */
+  static TrialException addedTo(TrialException why, Path nodes, Optional<String> advice) {
+    String message = why.getMessage();
+    String end = advice.map(words -> "; " + words).filter(message::endsWith).orElse("");
+    String more = in(nodes, message);
+    return more.isEmpty()
+        ? why
+        : new TrialException(
+            why.kind(), message.substring(0, message.length() - end.length()) + more + end, why);
   }
 
   /**

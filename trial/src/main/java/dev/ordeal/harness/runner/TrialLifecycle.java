@@ -325,7 +325,7 @@ public final class TrialLifecycle {
     try {
       return launchAndDrive(run);
     } catch (TrialException e) {
-      throw hasBegun() ? e : StartErrors.addedTo(e, run.nodes());
+      throw hasBegun() ? e : StartErrors.addedTo(e, run.nodes(), RealCheck.ofStart(plan));
     } finally {
       if (interrupted) {
         listener.said(
