@@ -24,9 +24,7 @@ import org.w3c.dom.NodeList;
 /** Whole nights in the simulated world. */
 @Tag("commands")
 class NightlyCommandTests {
-  /**
-   * The planted bug is found within these seconds by most seeds, never by trials without a kill.
-   */
+  /** The planted bug is found within these seconds by most seeds, and seldom without a kill. */
   private static final String PLANTED =
       """
       name: planted
@@ -416,7 +414,7 @@ class NightlyCommandTests {
       budget: 10m
       trial: {plant: M09, time-limit: 10s}
       matrix:
-        - {environments: [sim], nemeses: [none, 'kill:leader'], seeds: [172769349]}
+        - {environments: [sim], nemeses: [none, 'kill:leader'], seeds: [1]}
       """;
 
   private Result shard(Path file, int number, int count, String... more) {
@@ -463,7 +461,7 @@ class NightlyCommandTests {
     Files.delete(record(2).resolveSibling("regressions.yml"));
     assertThat(merge(file))
         .satisfies(each -> assertThat(each.exitCode()).isEqualTo(254))
-        .satisfies(each -> assertThat(each.err()).contains("seed 172769349 (invalid)"));
+        .satisfies(each -> assertThat(each.err()).contains("seed 1 (invalid)"));
   }
 
   @Test

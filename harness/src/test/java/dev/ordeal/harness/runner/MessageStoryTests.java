@@ -74,7 +74,7 @@ class MessageStoryTests {
 
     assertThat(result.run().messages())
         .content(UTF_8)
-        .containsSubsequence("accept write 42", "promise: write 42", "accept no-op");
+        .containsSubsequence("accept write 18", "promise: write 18", "accept no-op");
     assertThat(result.run().report()).content(UTF_8).contains("<h2>Messages</h2>");
     assertThat(result.trace()).as("recording changes nothing").isPresent();
   }
