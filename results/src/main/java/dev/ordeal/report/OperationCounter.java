@@ -1,5 +1,6 @@
 package dev.ordeal.report;
 
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -14,16 +15,16 @@ import java.util.OptionalDouble;
  */
 final class OperationCounter {
   private static final class Counts {
-    private final long[] byKind = new long[CompletionKind.values().length];
+    private final Map<CompletionKind, Long> byKind = new EnumMap<>(CompletionKind.class);
     private long all;
 
     void add(CompletionKind kind) {
-      byKind[kind.ordinal()]++;
+      byKind.merge(kind, 1L, Long::sum);
       all++;
     }
 
     long of(CompletionKind kind) {
-      return byKind[kind.ordinal()];
+      return byKind.getOrDefault(kind, 0L);
     }
   }
 
