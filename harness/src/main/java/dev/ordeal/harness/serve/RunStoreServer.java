@@ -12,7 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** An HTTP server that shows a run store to this machine only. */
+/** An HTTP server that shows a run store to the holders of its address, on this machine only. */
 public final class RunStoreServer implements AutoCloseable {
 
   /** Enough for a few browsers with six connections each, and for long downloads. */
@@ -26,8 +26,10 @@ public final class RunStoreServer implements AutoCloseable {
 
   private final HttpServer server;
   private final ThreadPoolExecutor threads;
+  private final TokenCheck token;
 
-  private RunStoreServer(HttpServer server, ThreadPoolExecutor threads) {
+  private RunStoreServer(HttpServer server, ThreadPoolExecutor threads, TokenCheck token) {
+    this.token = token;
     this.server = server;
     this.threads = threads;
   }
@@ -70,15 +72,17 @@ public final class RunStoreServer implements AutoCloseable {
             new LinkedBlockingQueue<>(),
             Threads.daemons("ordeal-serve"));
     threads.allowCoreThreadTimeOut(true);
-    server.createContext("/", new Routes(root, new HostCheck(server.getAddress().getPort())));
+    int bound = server.getAddress().getPort();
+    TokenCheck token = new TokenCheck(bound);
+    server.createContext("/", new Routes(root, new HostCheck(bound), token));
     server.setExecutor(threads);
     server.start();
-    return new RunStoreServer(server, threads);
+    return new RunStoreServer(server, threads, token);
   }
 
-  /** Returns the address of the list of runs. */
+  /** Returns the address of the list of runs, with the token that any page needs. */
   public URI address() {
-    return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+    return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/?" + token.query());
   }
 
   @Override

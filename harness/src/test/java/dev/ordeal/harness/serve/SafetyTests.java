@@ -343,4 +343,15 @@ class SafetyTests {
       server.stop(0);
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/", "/api/runs", "/store/a/latest/trial.json", "/metrics/../api/runs"})
+  void shows_nothing_without_the_token_of_its_address(String path) throws IOException {
+    URI stranger = home.resolve("/");
+
+    assertThat(RawHttp.get(stranger, path).status()).isEqualTo(403);
+    assertThat(RawHttp.get(stranger, path + "?token=").status()).isEqualTo(403);
+    assertThat(RawHttp.get(home.resolve("/?token=guess"), path).status()).isEqualTo(403);
+    assertThat(RawHttp.get(stranger, "/api/runs?" + home.getQuery()).status()).isEqualTo(200);
+  }
 }

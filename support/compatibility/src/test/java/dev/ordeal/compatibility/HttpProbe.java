@@ -1,6 +1,7 @@
 package dev.ordeal.compatibility;
 
 import java.io.IOException;
+import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,7 +17,10 @@ final class HttpProbe {
       Pattern.compile("(\\w+) (\\S+)((?: [A-Z][\\w-]+:\\S+)*) ?(.*?) -> (\\d+) ?(.*)");
 
   private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+      HttpClient.newBuilder()
+          .version(HttpClient.Version.HTTP_1_1)
+          .cookieHandler(new CookieManager())
+          .build();
   private final URI server;
 
   HttpProbe(URI server) {
