@@ -13,7 +13,7 @@ public final class Observed {
 
   /** Returns the node that answered, or else the process that asked. */
   public static String who(Call call) {
-    return call.node() == null ? "process " + call.process() : call.node();
+    return call.node() == null ? "process " + call.process() : CallWords.node(call);
   }
 
   /** Returns, for example, {@code n5 returned k1 = 33} or {@code n5 replaced k1 = 33 by 34}. */

@@ -58,6 +58,6 @@ final class Unwritten {
   }
 
   private static String where(Call write) {
-    return (write.node() == null ? "" : "by " + write.node() + " ") + Phrases.at(write);
+    return (write.node() == null ? "" : "by " + CallWords.node(write) + " ") + Phrases.at(write);
   }
 }

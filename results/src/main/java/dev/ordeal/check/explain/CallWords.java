@@ -47,8 +47,13 @@ public final class CallWords {
    * Returns, for example, {@code 4.120–4.133 s, n2} or {@code from 4.120 s, outcome unknown, n2}.
    */
   public static String times(Call call) {
-    String node = call.node() == null ? "" : ", " + call.node();
+    String node = call.node() == null ? "" : ", " + node(call);
     return (call.indeterminate() ? "from " + begin(call) + ", outcome unknown" : span(call)) + node;
+  }
+
+  /** Returns the name of a call's node in one line, since a CI service obeys certain lines. */
+  public static String node(Call call) {
+    return call.node().replace("\n", "\\n").replace("\r", "\\r");
   }
 
   private static String begin(Call call) {

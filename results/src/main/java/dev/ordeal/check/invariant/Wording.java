@@ -1,6 +1,7 @@
 package dev.ordeal.check.invariant;
 
 import dev.ordeal.check.anomaly.Observed;
+import dev.ordeal.check.explain.CallWords;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.Call;
 import dev.ordeal.model.Action;
@@ -32,7 +33,7 @@ final class Wording {
 
   /** Returns, for example, {@code at 3.900 s through n2}. */
   static String atAndThrough(Call call) {
-    return Phrases.at(call) + (call.node() == null ? "" : " through " + call.node());
+    return Phrases.at(call) + (call.node() == null ? "" : " through " + CallWords.node(call));
   }
 
   /**
