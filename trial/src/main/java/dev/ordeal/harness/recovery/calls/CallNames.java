@@ -56,6 +56,14 @@ public final class CallNames {
               + " (?:https?://[^/ ]*+)?/([^ ?#;]*+)");
   private static final Pattern TLS_RECORD = Pattern.compile("^[\\x14-\\x17]\\x03");
 
+  /**
+   * The preface of HTTP/2, or the head of a frame: its length, its type, and for data or headers
+   * the number of its stream. Any word in such a call belongs to its body.
+   */
+  private static final Pattern HTTP_2 =
+      Pattern.compile(
+          "(?s)^(?:PRI \\* HTTP/2|\\x00[\\x00-\\x40].(?:[\\x00\\x01].\\x00\\x00.[^\\x00]|[\\x04\\x06\\x08][\\x00\\x01]\\x00\\x00))");
+
   /** The byte before a statement is often its length, which can look like a letter. */
   private static final Pattern VERB =
       Pattern.compile(
@@ -126,7 +134,9 @@ public final class CallNames {
           .map(this::segment)
           .collect(Collectors.joining("/", request.group(1) + " /", ""));
     }
-    return TLS_RECORD.matcher(text).find() ? "" : statement(COMMENT.matcher(text).replaceAll(" "));
+    return TLS_RECORD.matcher(text).find() || HTTP_2.matcher(text).find()
+        ? ""
+        : statement(COMMENT.matcher(text).replaceAll(" "));
   }
 
   private String segment(String text) {

@@ -55,4 +55,14 @@ class CallNamesTests {
       }
     }
   }
+
+  @Test
+  void a_word_in_the_body_of_a_grpc_call_is_no_verb() {
+    String data = "\0\0\14\0\1\0\0\0\3\0\0\0\0\7\12\5hello";
+
+    assertThat(name(data)).isEmpty();
+    assertThat(name("\0\0\2\1\4\0\0\0\3\203\206" + data)).isEmpty();
+    assertThat(name("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + data)).isEmpty();
+    assertThat(name("\0\1\0\0\3SELECT a FROM notes")).as("MySQL").isEqualTo("SELECT notes");
+  }
 }
