@@ -83,7 +83,9 @@ public final class NodeLogs {
     Files.createDirectories(directory);
     Path output = directory.resolve(Deployment.NODE_LOG);
     try (OutputStream out =
-        Files.newOutputStream(output, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        new BoundedLog(
+            Files.newOutputStream(output, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+            BoundedLog.PART_BYTES)) {
       read(container, Integer.MAX_VALUE, true, out);
     } catch (RuntimeException e) { // Includes an engine that is gone.
       if (Files.size(output) == 0) {
