@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,6 +32,10 @@ public record RunStore(Path root) {
 
   /** More runs of one trial in the same millisecond must be a mistake. */
   private static final int CLAIMS_MAX = 1000;
+
+  /** A log can hold a secret that no masking has recognized. */
+  private static final FileAttribute<?> OWNER_ONLY =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   /** Sorts the newest run first, and runs with the same start by name. */
   public static final Comparator<RunDirectory> NEWEST_FIRST =
@@ -69,7 +75,7 @@ public record RunStore(Path root) {
   public RunDirectory create(String trialName, Instant started) throws IOException {
     Path trial = root.resolve(RunName.checkTrialName(trialName));
     try {
-      Files.createDirectories(trial);
+      Files.createDirectories(trial, OWNER_ONLY);
     } catch (IOException e) {
       throw DiskFailure.of("create the trial's directory", trial, e);
     }
@@ -108,7 +114,7 @@ public record RunStore(Path root) {
   /** Creates the directory; returns false if the name is taken. */
   private static boolean createdNow(Path path) throws IOException {
     try {
-      Files.createDirectory(path);
+      Files.createDirectory(path, OWNER_ONLY);
       return true;
     } catch (FileAlreadyExistsException taken) {
       return false;

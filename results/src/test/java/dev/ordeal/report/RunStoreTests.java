@@ -10,6 +10,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -225,5 +226,13 @@ class RunStoreTests {
 
   private Path root() {
     return directory.resolve("runs");
+  }
+
+  @Test
+  void only_its_owner_can_enter_a_run() throws IOException {
+    RunDirectory run = store().create("register-5", STARTED);
+
+    assertThat(Files.getPosixFilePermissions(run.path()))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.environment.docker.compose.ComposeFiles;
 import dev.ordeal.harness.environment.kubernetes.KubernetesTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
@@ -8,6 +9,8 @@ import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.workload.settings.Durations;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +31,7 @@ final class ExplorationOptions {
       names = "--compose",
       paramLabel = "FILE",
       description =
-          "Compose file of the system. With --target, the file supplies the servers, and the target supplies the clients.")
+          "Compose file of the system (default on Docker: the files that 'docker compose up' reads). With --target, the file supplies the servers, and the target supplies the clients.")
   private String compose;
 
   @Option(
@@ -139,5 +142,12 @@ final class ExplorationOptions {
     ExplorationSpace space =
         chosen(bug, "all").space(registry, date(), settings.all(), startLimit, settings::apply);
     return nodes == null ? space : space.withNodes(nodes);
+  }
+
+  /** Takes the files that {@code docker compose up} would, unless the user has named any. */
+  void findCompose() throws IOException {
+    if (compose == null) {
+      compose = ComposeFiles.foundFrom(Path.of("")).map(ComposeFiles::toString).orElse(null);
+    }
   }
 }

@@ -182,6 +182,9 @@ final class ExploreCommand implements Callable<Integer> {
         throw new IllegalArgumentException(
             "--port needs --kubernetes; a Compose file has its own ports");
       }
+      if (real().isPresent() && manifests == null) {
+        options.findCompose();
+      }
       if (strict) {
         if ((options.compose().isEmpty() && manifests == null)
             || spec.commandLine().getParseResult().hasMatchedOption("--target")) {

@@ -30,7 +30,6 @@ import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -222,11 +221,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   @Override
   public void saved(SearchPage page) {
     saved = Optional.of(page);
-    try {
-      JunitXml.write(page);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    JunitXml.write(page);
     line.results(page.search());
   }
 

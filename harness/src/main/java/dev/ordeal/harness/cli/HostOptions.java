@@ -13,7 +13,7 @@ final class HostOptions {
       names = "--share",
       paramLabel = "NAMES",
       description =
-          "Hosts that the stack may call thousands of times, and your own resources that it may use and change: volumes, networks, paths or sockets on Docker; namespaces and external Services on Kubernetes, where secret/NAMESPACE/NAME gives each copy a Secret of the cluster.")
+          "Hosts that the stack may call thousands of times, or all-hosts, and your own resources that it may use and change: volumes, networks, paths or sockets on Docker; namespaces and external Services on Kubernetes, where secret/NAMESPACE/NAME gives each copy a Secret of the cluster.")
   private String share;
 
   @Option(

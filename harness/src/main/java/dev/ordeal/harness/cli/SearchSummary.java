@@ -120,6 +120,9 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
     if (new OverlapTable(search().overlaps()).isDoubtful()) {
       return "an overlap has no verdict";
     }
+    if (!search().untried().isEmpty()) {
+      return "not every write has had a broken call and an overlap";
+    }
     return search().count(FailureEntry.State.NOT_CHECKED) > 0
         ? "a known scenario could not be checked"
         : "the tests do not show whether the stack recovers";

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.nightly;
 
+import dev.ordeal.report.Quantities;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.Diagnosis;
@@ -10,6 +11,7 @@ import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -45,13 +47,16 @@ public final class JunitXml {
       String name, Optional<String> element, String type, String message, String detail) {}
 
   /** Writes {@code junit.xml} beside the page of a search. */
-  public static void write(SearchPage page) throws IOException {
-    page.directory()
-        .write(
-            page.path().resolveSibling("junit.xml"),
-            document(xml ->
-                search(
-                    xml, page.search(), page.search().subject(), page.directory().started(), 0)));
+  public static void write(SearchPage page) {
+    SearchRecord search = page.search();
+    String text =
+        document(xml ->
+            search(xml, search, cases(search), search.subject(), page.directory().started(), 0));
+    try {
+      page.directory().write(page.path().resolveSibling("junit.xml"), text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static String of(NightResult night) {
@@ -62,6 +67,10 @@ public final class JunitXml {
         search(
             xml,
             search,
+            // A night counts bugs, and each failed cell belongs to one of the listed failures.
+            cases(search).stream()
+                .filter(each -> !each.element.equals(Optional.of("failure")))
+                .toList(),
             night.plan().file().name() + ".search " + search.name(),
             night.started(),
             i + 1);
@@ -141,22 +150,36 @@ public final class JunitXml {
   }
 
   /**
-   * A search is a suite with a case for its trials, and one for each failure, warning, cell, broken
-   * call and overlapped request. Known failures and warnings are skipped.
+   * Returns a case for each warning, cell, broken call and overlapped request. Warnings and what
+   * was left out are skipped.
+   */
+  private static List<Case> cases(SearchRecord search) {
+    return Stream.of(
+            search.recovery().stream().map(cell -> ofCell(cell, search)),
+            search.calls().stream().flatMap(call -> ofCall(call, search)),
+            search.overlaps().stream()
+                .filter(row -> row.tried() > 0)
+                .map(row -> ofOverlaps(row, search)),
+            search.overlaps().stream().filter(row -> row.leftOut() > 0).map(JunitXml::ofLeftOut),
+            search.untried().stream()
+                .map(what ->
+                    new Case(what, Optional.of("skipped"), "left out", "a pass needs it", "")),
+            search.warnings().stream().map(JunitXml::ofWarning))
+        .flatMap(some -> some)
+        .toList();
+  }
+
+  /**
+   * A search is a suite with a case for its trials and for each failure; a known one is skipped.
    */
   private static void search(
-      XMLStreamWriter xml, SearchRecord search, String name, Instant started, int id)
+      XMLStreamWriter xml,
+      SearchRecord search,
+      List<Case> cells,
+      String name,
+      Instant started,
+      int id)
       throws XMLStreamException {
-    List<Case> cells =
-        Stream.of(
-                search.recovery().stream().map(cell -> ofCell(cell, search)),
-                search.calls().stream().flatMap(call -> ofCall(call, search)),
-                search.overlaps().stream()
-                    .filter(row -> row.tried() > 0)
-                    .map(row -> ofOverlaps(row, search)),
-                search.warnings().stream().map(JunitXml::ofWarning))
-            .flatMap(some -> some)
-            .toList();
     long nanos = search.millis() * 1_000_000;
     boolean isError =
         !search.errors().isEmpty()
@@ -241,7 +264,6 @@ public final class JunitXml {
 
   private static Stream<Case> ofCall(CallRow call, SearchRecord search) {
     return call.attempts().stream()
-        .filter(CallRow.Attempt::wasBroken)
         .map(attempt ->
             new Case(
                 call.title() + ": " + attempt.fault().heading(),
@@ -262,6 +284,12 @@ public final class JunitXml {
         worst.state().text(),
         worst.words(),
         worst.words());
+  }
+
+  private static Case ofLeftOut(OverlapRow row) {
+    String count = Quantities.count(row.leftOut(), "overlap");
+    return new Case(
+        row.request() + ": further overlaps", Optional.of("skipped"), "left out", count, "");
   }
 
   private static Optional<String> element(CallRow.State state, SearchRecord search) {

@@ -9,6 +9,7 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.recovery.table.TableProgress;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -131,7 +132,14 @@ final class NightSearches {
             }
 
             @Override
+            public void copiesAt(TableProgress now) {
+              listener.status(
+                  now.activity() + now.left().map(left -> "; " + left.words()).orElse(""));
+            }
+
+            @Override
             public void saved(SearchPage page) {
+              JunitXml.write(page);
               outcomes.set(index, SearchOutcome.of(page, night));
               changed.run();
             }

@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DockerEgressTests {
   private static final String MAIL = "front to mail.example.test:8025";
 
+  private static final String SHARE = "--share=mail.example.test";
+
   @TempDir private Path folder;
   private PlantedFront stack;
   private PlantedOutside outside;
@@ -68,42 +70,65 @@ class DockerEgressTests {
   }
 
   @Test
-  @Tag("nightly")
-  void only_the_tests_reach_a_service_that_they_need_also_in_a_recheck() throws IOException {
-    Result result = breakCall("planted, needs", "--set=traffic=requests");
-
+  void tests_that_need_the_outside_get_no_verdict_and_the_option() throws IOException {
     assertEnds(
-        result,
-        1,
-        "the stack needs the outside, and connects from " + MAIL,
-        "(only reads)",
-        "FAILED  front confirms a write",
-        outside.mails().size() + " connections left the stack");
-    assertEnds(
-        stack.run("recheck", stack.scenarioIn("new").toString(), "--runs=1"), 1, "still fails");
-    assertThat(outside.mails()).doesNotHaveDuplicates();
+        breakCall("correct, needs", "--set=setup-limit=4s"),
+        2,
+        MAIL,
+        "add --share mail.example.test");
+    assertThat(outside.mails()).isEmpty();
   }
 
   @Test
   @Tag("nightly")
-  void a_read_that_leads_outside_is_not_repeated_and_its_lost_write_is_no_pass()
+  void with_only_the_tests_as_traffic_a_shared_host_gets_no_repeat_and_a_lost_write_is_no_pass()
       throws IOException {
     assertEnds(
-        breakCall("planted, reads"),
+        breakCall("planted, reads", SHARE, "--set=traffic=tests"),
         2,
-        "their requests may lead outside",
         "Ordeal may not send that request again",
-        "a broken call has no verdict");
+        "a broken call has no verdict",
+        " connections left the stack");
     assertThat(outside.mails()).isNotEmpty().doesNotHaveDuplicates();
   }
 
   @Test
   @Tag("nightly")
+  void nothing_leaves_once_the_guard_has_died_and_no_service_returns_after_a_reboot()
+      throws IOException {
+    keys = ", restart: unless-stopped";
+    Path script =
+        Files.writeString(
+            folder.resolve("accidents.sh"),
+            """
+            cd "$(dirname "$0")"
+            [ ! -e done ] || exit 1
+            bash %s/call-test.sh || exit
+            touch done
+            front=$(docker compose ps -q front)
+            marker=$(docker inspect "$front" | grep -om1 '/dev/shm/ordeal-br-[0-9a-z]*')
+            guard=$(docker ps -q --filter "label=dev.ordeal.bridges=${marker#*ordeal-}")
+            docker kill "$guard"
+            docker exec "$front" perl -MIO::Socket::INET -e \\
+              'print IO::Socket::INET->new(PeerAddr => "%s:8025", Timeout => 2) ? "connected" : "dropped"' >result
+            docker kill "$front"
+            rmdir "$marker"
+            docker start "$front" >/dev/null || echo -n ", stays down" >>result
+            mkdir "$marker"
+            """
+                .formatted(PlantedFront.PLANTED, outside.address()));
+    stack.useScript(script);
+
+    Result result = breakCall("correct", "--set=setup-limit=20s", "--threads=1");
+
+    assertThat(folder.resolve("result")).hasContent("dropped, stays down");
+    assertThat(result.exitCode()).isNotIn(0, 1);
+  }
+
+  @Test
+  @Tag("nightly")
   void a_service_outside_that_the_tests_need_gets_an_outage_and_nothing_else() throws IOException {
-    assertEnds(
-        search("correct, needs", "--nemesis=kill", "--share=mail.example.test"),
-        0,
-        "nothing found");
+    assertEnds(search("correct, needs", "--nemesis=kill", SHARE), 0, "nothing found");
 
     assertThat(stack.record().recovery().stream().filter(cell -> cell.service().startsWith("mail")))
         .singleElement()
@@ -118,52 +143,32 @@ class DockerEgressTests {
   @Tag("nightly")
   void a_front_that_gives_up_on_the_outside_fails_its_outage() throws IOException {
     assertEnds(
-        search("resigns, needs", "--nemesis=kill", "--stop-after=1"),
+        search("resigns, needs", "--nemesis=kill", "--stop-after=1", SHARE),
         1,
         "FAILED  front does not recover after mail.example.test:8025 cannot be reached");
     assertEnds(
-        stack.run("recheck", stack.scenarioIn("new").toString(), "--runs=1"), 1, "still fails");
-  }
-
-  @Test
-  @Tag("nightly")
-  void reads_that_lead_outside_only_during_a_fault_are_stopped() throws IOException {
-    Result result =
-        search(
-            "correct, reports",
-            "--nemesis=kill",
-            "--services=store",
-            "--threads=1",
-            "--time-limit=1s");
-
-    assertThat(result.out())
-        .contains(
-            "(only reads)", "their repeated reads may have caused the connections from " + MAIL);
-    assertThat(outside.mails()).filteredOn("errors"::equals).hasSizeBetween(1, 60);
+        stack.run("recheck", stack.scenarioIn("new").toString(), "--runs=1", SHARE),
+        1,
+        "still fails");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"no", "unless-stopped"})
   @Tag("nightly")
-  void a_stack_that_installs_packages_gets_its_cells_and_no_interrupted_start(String restart)
+  void a_stack_that_installs_packages_is_told_which_host_to_share(String restart)
       throws IOException {
     keys = ", restart: '" + restart + "'";
 
-    Result result =
-        search("correct, installs", "--nemesis=kill,restarts", "--services=front", "--threads=3");
-
-    assertThat(result.out())
-        .contains(
-            "the stack needs the outside",
-            "no 'first start' for front, since the stack may call the outside");
-    assertThat(stack.cell("front", "kill").state()).isEqualTo(RecoveryCell.State.RECOVERED);
+    assertEnds(
+        search("correct, installs", "--nemesis=kill"), 2, MAIL, "add --share mail.example.test");
+    assertThat(outside.mails()).isEmpty();
   }
 
   @Test
   @Tag("nightly")
-  void a_service_that_a_later_refusal_kills_gets_the_outside() throws IOException {
-    assertEnds(breakCall("correct, fatal"), 0, "the stack needs the outside");
-    assertThat(outside.mails()).isNotEmpty().doesNotHaveDuplicates();
+  void a_service_that_a_later_refusal_kills_is_not_blamed() throws IOException {
+    assertEnds(breakCall("correct, fatal"), 2, "add --share mail.example.test");
+    assertThat(outside.mails()).isEmpty();
   }
 
   @Test
@@ -185,13 +190,7 @@ class DockerEgressTests {
     assertEnds(breakCall("correct, later", "--share=other.example.test"), 0, "refused", MAIL);
     assertThat(outside.mails()).isEmpty();
 
-    Result result =
-        search(
-            "correct, needs",
-            "--share=mail.example.test",
-            "--nemesis=kill",
-            "--seeds=1",
-            "--threads=2");
+    Result result = search("correct, needs", SHARE, "--nemesis=kill", "--seeds=1", "--threads=2");
 
     assertThat(result.out())
         .contains("up to 2 copies", "(1 write)", "left the stack, from " + MAIL);
@@ -228,18 +227,27 @@ class DockerEgressTests {
 
   @Test
   @Tag("nightly")
-  void where_the_way_out_is_unseen_only_an_explicit_setting_repeats_writes() throws IOException {
+  void a_way_out_that_cannot_be_closed_must_be_shared_and_only_a_setting_then_repeats_writes()
+      throws IOException {
     others =
         "idle: {image: 'debian:bookworm-slim', init: true, network_mode: bridge, command: [sleep, infinity]}";
 
     assertEnds(
         breakCall("correct, needs", "--share=bridge"),
+        254,
+        "service idle",
+        "add all-hosts to --share");
+    assertThat(outside.mails()).isEmpty();
+    assertEnds(
+        breakCall("correct, needs", "--share=bridge,all-hosts"),
         0,
-        "Ordeal cannot see what leaves the stack, since service idle",
+        "Ordeal cannot see what leaves the stack, since you have shared all-hosts",
         "(only reads)");
     assertThat(outside.mails()).isNotEmpty().doesNotHaveDuplicates();
     assertEnds(
-        breakCall("correct, needs", "--share=bridge", "--set=traffic=requests"), 0, "(1 write)");
+        breakCall("correct, needs", "--share=bridge,all-hosts", "--set=traffic=requests"),
+        0,
+        "(1 write)");
   }
 
   @ParameterizedTest
@@ -247,10 +255,7 @@ class DockerEgressTests {
   @Tag("nightly")
   void the_setting_traffic_also_keeps_broken_calls_from_repeating_a_write(String mode)
       throws IOException {
-    assertEnds(
-        breakCall("correct, needs", "--share=mail.example.test", "--set=traffic=" + mode),
-        0,
-        "1 broken");
+    assertEnds(breakCall("correct, needs", SHARE, "--set=traffic=" + mode), 0, "1 broken");
 
     assertThat(outside.mails()).isNotEmpty().doesNotHaveDuplicates();
     assertThat(stack.record().command()).contains("traffic=" + mode);
@@ -272,7 +277,7 @@ class DockerEgressTests {
         stack.run("explore", "--compose=" + file, "--set=setup-limit=1s"),
         2,
         "replaced your external network shop",
-        "--share shop");
+        "--share shop,all-hosts");
   }
 
   @Test

@@ -43,25 +43,25 @@ class DockerOverlapsTests {
   }
 
   @Test
-  void beside_other_faults_a_race_is_a_warning_that_is_drawn_repeated_and_accepted()
+  void beside_other_faults_a_race_is_a_failure_that_is_drawn_repeated_and_accepted()
       throws IOException {
     String[] options = {"--nemesis=overlaps,calls", "--seeds=1"};
 
     assertEnds(
         search("planted", options),
-        0,
-        "WARNING  " + TITLE,
+        1,
+        "FAILED  " + TITLE,
         "201 and 201; one at a time, 201 and 409",
-        "overlaps  1 in 1 request: 1 warning");
+        "overlaps  1 in 1 request: 1 fail");
 
     assertThat(stack.page().resolve("index.html"))
         .content(UTF_8)
         .contains("held reply of store: GET /*", "before POST /names/*");
     assertThat(stack.page().resolve("junit.xml"))
         .content(UTF_8)
-        .contains("POST /names/*: overlaps", "warning: " + TITLE);
+        .contains("POST /names/*: overlaps", "<failure", TITLE);
     stack.assertStoresNoRequest();
-    Path scenario = stack.scenarioIn("warnings");
+    Path scenario = stack.scenarioIn("new");
     assertEnds(stack.run("recheck", scenario.toString(), "--runs=1"), 1, "still fails");
     Path known = Files.createDirectory(folder.resolve("known"));
     Files.copy(scenario, known.resolve("race.scenario"));

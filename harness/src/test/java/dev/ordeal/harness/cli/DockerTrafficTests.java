@@ -84,7 +84,7 @@ class DockerTrafficTests {
     others = "store: {command: [perl, /store.pl, correct, /srv, '8080']}";
 
     assertThat(search(command("correct"), "store", "action:restart", 2).out())
-        .containsOnlyOnce("WARNING")
+        .containsOnlyOnce("FAILED")
         .contains(
             "earlier data is gone after store gets a new container",
             "GET /notes/* got status 200 before the fault, and gets 404 now",
@@ -99,7 +99,7 @@ class DockerTrafficTests {
     Result result = search(command("correct"), "store", "action:restart", 1);
 
     assertThat(stack.cell("store", "restart").state()).isEqualTo(RecoveryCell.State.RECOVERED);
-    assertThat(result.out()).doesNotContain("WARNING");
+    assertThat(result.out()).doesNotContain("WARNING", "FAILED");
   }
 
   @Test

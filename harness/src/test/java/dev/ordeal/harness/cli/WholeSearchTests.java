@@ -58,7 +58,11 @@ class WholeSearchTests {
       int exitCode,
       String lastScreen) {
     static Search of(MadeUpStack stack, int room) {
-      MadeUpSearch place = new MadeUpSearch(stack, room, folder);
+      return of(stack, room, Long.MAX_VALUE);
+    }
+
+    static Search of(MadeUpStack stack, int room, long seeds) {
+      MadeUpSearch place = new MadeUpSearch(stack, room, seeds, folder);
       try {
         ClusterSearch.Result result = place.search();
         SearchSummary summary = new SearchSummary(result, place.bounds());
@@ -218,7 +222,7 @@ class WholeSearchTests {
   }
 
   @Test
-  void each_race_is_one_warning_that_names_its_harm() {
+  void each_race_is_one_finding_that_names_its_harm_and_fails_unless_it_is_a_server_error() {
     Map<Trait, String> titles =
         Map.of(
             Trait.TAKES_NAME_TWICE,
@@ -233,13 +237,64 @@ class WholeSearchTests {
             "GET /notes/* still succeeds after DELETE /notes/* has finished");
     holds(
         is(Truth.RACES),
+        search -> {
+          boolean isHarm = !search.stack().is(Trait.FAILS_ON_CONFLICT);
+          return search.exitCode() == (isHarm ? 1 : 0)
+              && Stream.concat(
+                      search.record().warnings().stream(), search.record().failures().stream())
+                  .map(FailureEntry::title)
+                  .toList()
+                  .equals(List.of(titles.get(search.stack().trait())))
+              && search.lastScreen().contains("in 4 requests: 1 " + (isHarm ? "fail" : "warning"));
+        });
+  }
+
+  @Test
+  void data_that_is_gone_is_one_failure() {
+    holds(
+        is(Truth.FORGETS),
         search ->
-            search.exitCode() == 0
-                && search.record().warnings().stream()
-                    .map(FailureEntry::title)
-                    .toList()
-                    .equals(List.of(titles.get(search.stack().trait())))
-                && search.lastScreen().contains("in 4 requests: 1 warning"));
+            search.exitCode() == 1
+                && search.lastScreen().contains("result: 1 new failure")
+                && search.lastScreen().contains("FAILED  earlier data is gone"));
+  }
+
+  @Test
+  void a_search_that_passes_has_broken_a_call_of_each_write() {
+    holds(
+        any -> true,
+        search ->
+            search.exitCode() != 0
+                || search.record().calls().stream()
+                    .filter(row -> row.request().matches("(PUT|POST|PATCH|DELETE) .*"))
+                    .collect(
+                        Collectors.toMap(
+                            CallRow::request,
+                            row -> row.attempts().stream().anyMatch(CallRow.Attempt::wasBroken),
+                            Boolean::logicalOr))
+                    .values()
+                    .stream()
+                    .allMatch(wasBroken -> wasBroken));
+  }
+
+  @Test
+  void a_search_that_leaves_out_a_write_has_no_verdict_and_says_what_would_do() {
+    MadeUpStack stack =
+        LongStream.range(0, 500)
+            .mapToObj(MadeUpStack::draw)
+            .filter(each -> each.is(Trait.LOCKS_ROWS))
+            .findFirst()
+            .orElseThrow();
+
+    Search search = Search.of(stack, 2, /* seeds= */ 1);
+
+    assertThat(search.exitCode()).isEqualTo(2);
+    assertThat(search.record().untried())
+        .hasSize(4)
+        .anyMatch(each -> each.startsWith("a broken call in "))
+        .anyMatch(each -> each.startsWith("an overlap of "));
+    assertThat(search.log()).containsPattern("--time-limit \\d+m would do, without --seeds");
+    assertThat(search.junitXml()).contains("<skipped message=\"left out");
   }
 
   @Test

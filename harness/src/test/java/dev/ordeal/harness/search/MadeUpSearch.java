@@ -83,8 +83,11 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   private Optional<TrialPlan> trialPlan = Optional.empty();
   private int running;
 
-  /** Prepares a default search on a machine with room for these many copies. */
-  public MadeUpSearch(MadeUpStack stack, int room, Path folder) {
+  /**
+   * Prepares a default search on a machine with room for these many copies, and with {@code
+   * --seeds}.
+   */
+  public MadeUpSearch(MadeUpStack stack, int room, long seeds, Path folder) {
     this.stack = stack;
     this.room = room;
     ExplorationSpace space =
@@ -103,18 +106,14 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
             space,
             REGISTRY,
             new Explorer.Bounds(
-                1,
-                Long.MAX_VALUE,
-                Duration.ofMinutes(1),
-                Integer.MAX_VALUE,
-                SearchPlan.ANY_THREADS),
+                1, seeds, Duration.ofMinutes(1), Integer.MAX_VALUE, SearchPlan.ANY_THREADS),
             SearchPlan.Ending.MAIN_FAULTS,
             1,
             1,
             Optional.empty(),
             Optional.empty(),
             Set.of(),
-            folder.resolve(stack.seed() + "-" + room),
+            folder.resolve(stack.seed() + "-" + room + "-" + seeds),
             new Commands("explore", Optional.empty(), (file, settings) -> "recheck " + file));
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.report.page;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.report.confirmed.Suspects;
@@ -162,13 +163,28 @@ final class MarkdownReport {
     paragraph("## To repeat it");
     Optional<String> scenario = account.scenario();
     if (scenario.isPresent() && !account.told().isTest()) {
-      paragraph("Save this as `failure.scenario`, and run `ordeal replay failure.scenario`.");
+      paragraph("Save this as `failure.scenario`, and run " + replay() + ".");
       code(scenario.get());
     } else {
       code(account.told().trial().path("command").asText("").replaceFirst("^\\./ordeal", "ordeal"));
     }
     paragraph(
         "Ordeal " + plain(account.told().trial().path("versions").path("ordeal").asText("")) + ".");
+  }
+
+  /** A scenario chooses no real place, and holds no command of the user's machine. */
+  private String replay() {
+    JsonNode trial = account.told().trial();
+    String place =
+        switch (trial.path("environment").asText()) {
+          case "docker" -> " --on docker";
+          case "local" -> " --on local";
+          case "kubernetes" -> " --context NAME";
+          default -> "";
+        };
+    return trial.at("/targetSettings/tests").asText().equals("on-host")
+        ? "`ordeal replay failure.scenario" + place + " -- COMMAND` with the command of your tests"
+        : "`ordeal replay failure.scenario" + place + "`";
   }
 
   private void paragraph(String markdown) {

@@ -62,6 +62,12 @@ public record Diagnosis(
     MISSES_A_CHANGE_OF_ITS_SERVER,
     A_POD_STAYS_UNREADY;
 
+    /** Returns whether it is proven harm to users' data, which fails every search. */
+    public boolean isHarm() {
+      return List.of(LOSES_EARLIER_DATA, ACCEPTED_TWICE, LOST_UPDATE, OLD_DATA_AFTER_A_WRITE)
+          .contains(this);
+    }
+
     public String heading() {
       return Phrases.capitalized(name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
@@ -80,9 +86,10 @@ public record Diagnosis(
     return new Diagnosis(title, group, Tried.both(lines, List.of(line)), symptom, overlaps);
   }
 
-  /** Returns the verdict of a trial that fails only by this warning. */
+  /** Returns the verdict of a trial whose stack has recovered, and that fails only by this. */
   public String asWarning() {
-    return (overlaps.isEmpty() ? "Warning: " : "Not linearizable: ") + title + ".";
+    String ofFault = symptom == Symptom.LOSES_EARLIER_DATA ? "Lost data: " : "Warning: ";
+    return (overlaps.isEmpty() ? ofFault : "Not linearizable: ") + title + ".";
   }
 
   /** Returns its observations, a line each. */

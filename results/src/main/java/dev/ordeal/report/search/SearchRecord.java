@@ -41,6 +41,7 @@ import java.util.stream.Stream;
  * @param warnings what a stack has done wrong without failing; they never change the outcome
  * @param whyNoCalls says why no call could be broken, although that was planned; else empty
  * @param overlaps the requests of a stack on Docker, with what overlapping each did
+ * @param untried the broken calls and overlaps that a pass needs, and that it has not tried
  */
 public record SearchRecord(
     String name,
@@ -60,7 +61,8 @@ public record SearchRecord(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<CallRow> calls,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<FailureEntry> warnings,
     @JsonSetter(nulls = Nulls.AS_EMPTY) String whyNoCalls,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<OverlapRow> overlaps) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<OverlapRow> overlaps,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> untried) {
   /** The folder of searches in a run store. */
   public static final String FOLDER = "searches";
 
@@ -105,7 +107,7 @@ public record SearchRecord(
       List<String> notes) {
     this(
         name, command, known, ended, millis, failures, tried, errors, notes, List.of(), name,
-        List.of(), List.of(), "", List.of(), List.of(), "", List.of());
+        List.of(), List.of(), "", List.of(), List.of(), "", List.of(), List.of());
   }
 
   /** Returns the record of a search that has not run. */
@@ -132,6 +134,7 @@ public record SearchRecord(
     return count(State.NOT_CHECKED) + count(State.SUSPECTED) > 0
             || lacksVerdicts()
             || !failedStart.isEmpty()
+            || !untried.isEmpty()
             || new RecoveryTable(recovery).isDoubtful()
             || new CallTable(calls).isDoubtful()
             || new OverlapTable(overlaps).isDoubtful()
@@ -212,6 +215,9 @@ public record SearchRecord(
     if (!whyNoCalls.isEmpty()) {
       parts.add("no call was broken: " + whyNoCalls);
     }
+    if (ended && whyNoCalls.isEmpty() && !untried.isEmpty()) {
+      parts.add("a pass needs " + Quantities.count(untried.size(), "more trial") + " of writes");
+    }
     parts.addAll(errors);
     if (!failedStart.isEmpty()) {
       parts.add(failedStart);
@@ -249,7 +255,8 @@ public record SearchRecord(
         calls,
         warnings,
         whyNoCalls,
-        overlaps);
+        overlaps,
+        untried);
   }
 
   /**
@@ -298,7 +305,8 @@ public record SearchRecord(
                         .noneMatch(own -> own.expectation().equals(each.expectation())))
                 .toList()),
         whyNoCalls.isEmpty() ? other.whyNoCalls : whyNoCalls,
-        OverlapTable.merged(overlaps, other.overlaps));
+        OverlapTable.merged(overlaps, other.overlaps),
+        Tried.both(untried, other.untried).stream().distinct().toList());
   }
 
   private List<FailureEntry> acceptable() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -79,19 +80,36 @@ public final class Secrets {
     learn("", String.join(" ", words.stream().filter(word -> !word.contains("=")).toList()));
   }
 
+  /**
+   * Remembers the values of a file of variables, whatever their names.
+   *
+   * @param isPublic says whether a value is also a name that reports need, such as a service's
+   */
+  public static void learnAll(Map<String, String> variables, Predicate<String> isPublic) {
+    variables.forEach((name, value) ->
+        VariableSecrets.in(name, value)
+            .filter(isPublic.negate())
+            .forEach(secret -> remember(secret, Secrets::canBeMasked)));
+  }
+
   /** Remembers a secret, also as URLs and JSON write it. */
   public static void remember(String secret) {
+    remember(secret, Secrets::isDistinct);
+  }
+
+  private static void remember(String secret, Predicate<String> isWorthIt) {
     secret
         .lines()
         .filter(line -> line.length() <= LONGEST)
         .map(line -> SCHEME.matcher(line.strip()).replaceFirst(""))
-        .filter(Secrets::isDistinct)
+        .filter(isWorthIt)
         .flatMap(line ->
             Stream.of(
                 line,
                 decoded(line),
                 URLEncoder.encode(line, UTF_8),
                 new String(JsonStringEncoder.getInstance().quoteAsString(line))))
+        .filter(isWorthIt)
         .forEach(Secrets::add);
   }
 
@@ -111,15 +129,18 @@ public final class Secrets {
 
   /** To mask each "postgres" would ruin a log, and give the password away too. */
   private static boolean isDistinct(String value) {
+    return canBeMasked(value) && !SecretSyntax.isCommon(value);
+  }
+
+  private static boolean canBeMasked(String value) {
     return value.length() >= SHORTEST
         && !value.contains(MASK)
-        && !SecretSyntax.isCommon(value)
         && !PATH_OR_TEMPLATE.matcher(value).matches();
   }
 
   /** Adds one of the {@link #known} values of another JVM. */
   public static synchronized void add(String value) {
-    if (isDistinct(value)) {
+    if (canBeMasked(value)) {
       KNOWN.add(value);
       BEGINNINGS.set(beginning(value, 0));
     }

@@ -40,6 +40,7 @@ class SearchPageTests {
                 List.of(),
                 List.of(),
                 "",
+                List.of(),
                 List.of()),
             new RunStore(store).create("shop", Instant.EPOCH));
 

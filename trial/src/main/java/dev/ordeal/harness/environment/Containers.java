@@ -78,6 +78,14 @@ public interface Containers {
     }
   }
 
+  /** A running container whose health check does not pass. */
+  record Unhealthy(String service, boolean isStarting) {}
+
+  /** Returns the containers that Docker calls starting or unhealthy. */
+  default List<Unhealthy> unhealthy() {
+    return List.of();
+  }
+
   /** Returns the states of the {@link #containers}, in their order. */
   List<Status> statuses();
 

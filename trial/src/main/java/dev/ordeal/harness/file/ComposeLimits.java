@@ -40,7 +40,9 @@ public final class ComposeLimits {
       // Compose allows tabs in more places.
       Value root =
           Yaml.parse(
-              file.toString(), TextFile.readWhole(file, Limits.YAML_BYTES).replace('\t', ' '));
+              file.toString(),
+              TextFile.readWhole(file, Limits.YAML_BYTES).replace('\t', ' '),
+              Limits.LARGE_YAML_VALUES);
       Stream<Value> included =
           field(root, "include")
               .flatMap(each -> Stream.concat(Stream.of(each), field(each, "path")));

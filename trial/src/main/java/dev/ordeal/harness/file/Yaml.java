@@ -53,7 +53,8 @@ public final class Yaml {
     return parse(name, text, Limits.YAML_VALUES);
   }
 
-  private static Value parse(String name, String text, int mostValues) {
+  /** The same, with another limit on its keys and values. */
+  public static Value parse(String name, String text, int mostValues) {
     LoadSettings settings =
         LoadSettings.builder()
             .setLabel(name)

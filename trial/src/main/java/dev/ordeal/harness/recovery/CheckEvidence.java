@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param missesStops whether the tests were to meet a graceful stop, but are too quick for that
  * @param hasNewRefusals whether Ordeal has refused a connection without which the stack has never
  *     worked
- * @param warnings what the stack has done wrong, if it has recovered
+ * @param warnings what the stack has done wrong, if it has recovered; proven harm comes first
  */
 public record CheckEvidence(
     RecoveryResult tests,

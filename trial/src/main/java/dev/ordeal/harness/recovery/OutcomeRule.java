@@ -11,7 +11,7 @@ import java.util.Optional;
  * Turns the evidence of a check into its outcome. Nothing changes that outcome afterwards: a search
  * only chooses which of several checks it believes.
  *
- * @param isStrict whether a warning is a failure
+ * @param isStrict whether every warning is a failure, and not only proven harm
  */
 public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
   /** Returns the outcome with its words. Its details are still to be added. */
@@ -30,7 +30,8 @@ public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
     if (result.outcome().isPass()) {
       result = withStops(result, seen);
     }
-    if (result.outcome().isPass() && isStrict && !seen.warnings().isEmpty()) {
+    if (result.outcome().isPass()
+        && seen.warnings().stream().anyMatch(each -> isStrict || each.symptom().isHarm())) {
       Diagnosis first = seen.warnings().get(0);
       return result.as(Outcome.WARNED, first.asWarning(), first.group(), 0, result.items());
     }

@@ -111,7 +111,7 @@ public record RecoveryResult(
     DOUBLED,
     /** A graceful stop dropped a request or had to kill, which the user has forbidden. */
     DOWNTIME,
-    /** It has recovered with a warning, which the setting {@code strict} forbids. */
+    /** It has recovered, but with harm to data, or with a warning that {@code strict} forbids. */
     WARNED,
     /** The tests keep failing, perhaps only because of what their own interrupted run has left. */
     UNCLEAR,

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +26,9 @@ import java.util.stream.Stream;
  * has passed on a fresh stack.
  */
 public final class RecoveryRule implements Rule {
+  private static final Pattern ERROR_STATUS =
+      Pattern.compile("(?<![\\w./-])[45]\\d\\d(?![\\w/-]|\\.\\d| ?ms\\b)");
+
   /**
    * What happened from the first fault to the end of the last.
    *
@@ -380,8 +385,16 @@ public final class RecoveryRule implements Rule {
     boolean isUndisturbed = earliest.beganNanos() - faults.endedNanos() >= limit.toNanos() / 2;
     Function<Observation, String> shown =
         isUndisturbed ? Observation::problem : Observation::output;
-    String words = withoutNumbers(shown.apply(earliest));
-    return !words.isEmpty() && words.equals(withoutNumbers(shown.apply(first.last())));
+    String before = shown.apply(earliest);
+    String last = shown.apply(first.last());
+    return !withoutNumbers(before).isEmpty()
+        && withoutNumbers(before).equals(withoutNumbers(last))
+        && errorStatuses(before).equals(errorStatuses(last));
+  }
+
+  /** A status of 409 for the tests' own leftover is another failure than the 500 of an outage. */
+  private static List<String> errorStatuses(String output) {
+    return ERROR_STATUS.matcher(output).results().map(MatchResult::group).toList();
   }
 
   private static String withoutNumbers(String text) {

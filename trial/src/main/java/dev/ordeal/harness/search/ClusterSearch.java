@@ -535,6 +535,7 @@ public final class ClusterSearch {
                 List.of(),
                 warnings.entries(),
                 "",
+                List.of(),
                 List.of()),
             directory);
     page.write();

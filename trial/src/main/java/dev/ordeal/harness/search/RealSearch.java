@@ -24,10 +24,14 @@ import dev.ordeal.harness.recovery.table.TableMachine;
 import dev.ordeal.harness.recovery.table.TableResults;
 import dev.ordeal.harness.recovery.table.TableRun;
 import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.RunStore;
+import dev.ordeal.report.page.HtmlReport;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.CallTable;
 import dev.ordeal.report.search.OverlapTable;
@@ -36,6 +40,7 @@ import dev.ordeal.report.search.Tried;
 import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -58,8 +63,6 @@ import java.util.stream.Stream;
 final class RealSearch {
   /** Writing the page keeps the copies waiting for their turns, so it is not done more often. */
   private static final long SAVE_NANOS = 200_000_000L;
-
-  private static final long SLOW_START_NANOS = 45_000_000_000L;
 
   /** Opens the place in which the copies of a stack run. */
   interface Places {
@@ -92,7 +95,6 @@ final class RealSearch {
 
   private long savedNanos;
   private boolean isSaved;
-  private boolean hasExplainedStart;
 
   RealSearch(SearchPlan plan, SearchProgress progress, BooleanSupplier interrupted)
       throws IOException {
@@ -200,6 +202,7 @@ final class RealSearch {
     RecoveryTally tally = machine.results().tally();
     if (tally.unfit().isEmpty() && failures.failingBuild() == 0) {
       tally.table().shortfall(Duration.ofNanos(elapsedNanos())).ifPresent(notes::add);
+      machine.results().shortfall(Duration.ofNanos(elapsedNanos())).ifPresent(notes::add);
     }
     notes.addAll(failures.notes());
     List<Question> cells = settledCells();
@@ -261,6 +264,7 @@ final class RealSearch {
       warnings.add(scenarioOf(trial), result, failures::accepts);
     } else if (result.outcome().isFailure() && report.provesFailure()) {
       try {
+        correctSteps(report.run().orElseThrow().run(), trial);
         failures.add(
             scenarioOf(trial),
             report.run().orElseThrow(),
@@ -272,9 +276,12 @@ final class RealSearch {
       if (failures.failingBuild() >= plan.bounds().stopAfter()) {
         run.send(new Event.Stop());
       }
+    } else if (result.outcome() == Outcome.UNCLEAR && report.result().outcome().isFailure()) {
+      keepUnconfirmed(question, trial);
     } else if (result.outcome() == Outcome.UNCLEAR
         && report.run().isPresent()
         && unclear.add(result.words())) {
+      correctSteps(report.run().get().run(), trial);
       notes.add(
           "To repeat the unclear trial of %s, run:\n  %s%s"
               .formatted(
@@ -284,16 +291,45 @@ final class RealSearch {
     }
   }
 
+  /** A copy is launched with every step that it may get, but its report must repeat one trial. */
+  private void correctSteps(RunDirectory copy, Job.Trial trial) {
+    Path steps = copy.path().resolve(ScenarioTrial.STEPS);
+    try {
+      if (Files.exists(steps)) {
+        copy.write(steps, ScenarioText.of(scenarioOf(trial), List.of()));
+        HtmlReport.write(copy);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * A failure that a fresh copy has not shown may need a certain moment, and is worth more runs.
+   */
+  private void keepUnconfirmed(Question question, Job.Trial trial) {
+    String name = question.fault().name();
+    Path file =
+        directory
+            .path()
+            .resolve("unconfirmed")
+            .resolve(RunStore.folderName(name.replaceAll("\\W+", "-")) + ".scenario");
+    try {
+      Files.createDirectories(file.getParent());
+      directory.write(file, ScenarioText.of(scenarioOf(trial), List.of(name)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    notes.add(
+        "A fresh copy did not confirm the failure of %s. To try it again, run:\n  %s"
+            .formatted(name, Secrets.masked(plan.commands().recheck().apply(file, List.of()))));
+  }
+
   private void glance() {
     if (interrupted.getAsBoolean()) {
       run.send(new Event.Stop());
     }
     progress.copiesAt(machine.progress());
-    if (!hasExplainedStart && elapsedNanos() > SLOW_START_NANOS) {
-      Optional<String> refusals = egress.whileStarting();
-      refusals.ifPresent(progress::say);
-      hasExplainedStart = refusals.isPresent();
-    }
     // Ctrl-C prints the page as it was last saved.
     isSaved &= egress.left() == savedLeft || System.nanoTime() - savedNanos < 5 * SAVE_NANOS;
     saveIfDue();
@@ -357,7 +393,8 @@ final class RealSearch {
                 calls.rows(),
                 warnings.entries(),
                 results.whyNoCalls().orElse(""),
-                overlaps.rows()),
+                overlaps.rows(),
+                results.tally().unfit().isPresent() ? List.of() : results.untried()),
             directory);
     pages.write(page);
     progress.saved(page);

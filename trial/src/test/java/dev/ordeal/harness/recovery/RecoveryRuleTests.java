@@ -231,6 +231,17 @@ class RecoveryRuleTests {
     assertThat(new MadeUp(stack -> false).judge().outcome()).isEqualTo(Outcome.BROKEN);
   }
 
+  @Test
+  void another_status_is_another_error_but_another_time_is_not() {
+    MadeUp conflicting = new MadeUp(stack -> false);
+    conflicting.output = stack -> "returned error: " + (stack.runs == 1 ? 500 : 409);
+    MadeUp slow = new MadeUp(stack -> false);
+    slow.output = stack -> "returned error: 500 after " + (stack.runs == 1 ? 420 : 510) + " ms";
+
+    assertThat(conflicting.judge().outcome()).isEqualTo(Outcome.UNCLEAR);
+    assertThat(slow.judge().outcome()).isEqualTo(Outcome.BROKEN);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 8, 11, 17, 45, 600})
   void a_failure_in_every_fourth_run_is_caught_however_slow_the_tests_are(int seconds) {

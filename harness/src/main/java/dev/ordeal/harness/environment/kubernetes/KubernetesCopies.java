@@ -49,7 +49,7 @@ final class KubernetesCopies implements RealStack.Copies {
   KubernetesCopies(KubernetesTarget target, String context) {
     this.target = target;
     this.context = context;
-    egress.cannotSee("it runs on Kubernetes");
+    egress.become(EgressPolicy.State.OPEN, "it runs on Kubernetes");
   }
 
   /** Takes the ports, once. */

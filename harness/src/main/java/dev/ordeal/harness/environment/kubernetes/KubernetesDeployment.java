@@ -72,7 +72,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
       LocalPorts ports,
       EgressPolicy egress,
       LastingDisks disks) {
-    this.egress = new Egress(egress, System::nanoTime, /* mayOpen= */ false);
+    this.egress = new Egress(egress, System::nanoTime);
     this.disks = disks;
     this.target = target;
     this.ports = ports;

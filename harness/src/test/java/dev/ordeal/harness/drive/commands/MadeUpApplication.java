@@ -153,6 +153,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       isStuck |=
           stack.trait().isAnyOf(Trait.STUCK_AFTER_FAILOVER, Trait.CRASHES_AND_HANGS)
               && way.equals(Optional.of(WalkStep.Way.VANISH));
+      if (stack.is(Trait.KEEPS_NO_DATA) && !way.equals(Optional.of(WalkStep.Way.PAUSE))) {
+        storedAtNanos.clear();
+      }
       hasExited |= stack.is(Trait.CRASHES_AND_HANGS) && isKill;
       isRelapsing |= stack.is(Trait.KEEPS_RELAPSING) && isKill;
       if (isKill && stack.is(Trait.LOSES_ITEMS)) {

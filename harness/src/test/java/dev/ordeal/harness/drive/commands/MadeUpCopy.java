@@ -60,7 +60,7 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
 
     services = ServicesTarget.servicesOf(target);
 
-    Egress egress = new Egress(policy, loop::now, true);
+    Egress egress = new Egress(policy, loop::now);
     application =
         new MadeUpApplication(stack, loop, egress, stack.seed() + loop.now(), hasKeptData);
     containers = new MadeUpContainers(stack, loop, services, application, egress, hasStateOnHost);

@@ -33,6 +33,8 @@ public record MadeUpStack(
     WARNED,
     /** Two overlapping requests do harm. */
     RACES,
+    /** It recovers, but without its earlier data. */
+    FORGETS,
     FAILS,
     /** Its tests cannot judge it. */
     NO_VERDICT,
@@ -60,6 +62,8 @@ public record MadeUpStack(
     /** The tests pass only on the copy that has started last. */
     STATE_ON_HOST(Truth.SOUND),
     RECOVERS_LATE(Truth.WARNED),
+    /** Its db keeps the records only in memory. */
+    KEEPS_NO_DATA(Truth.FORGETS),
     STUCK_AFTER_KILL(Truth.FAILS),
     STUCK_AFTER_FAILOVER(Truth.FAILS),
     STUCK_AFTER_CALL(Truth.FAILS),
@@ -145,7 +149,11 @@ public record MadeUpStack(
         trait == Trait.LOCKED_AT_FIRST_START || random.nextInt(3) == 0,
         trait.isAnyOf(Trait.LOSES_ITEMS, Trait.DOUBLES_ITEMS, Trait.ENDS_LOGINS),
         trait.isAnyOf(
-                Trait.ENDS_LOGINS, Trait.BACKLOG, Trait.UNREACHED_SERVICE, Trait.TORN_BY_OUTAGE)
+                Trait.KEEPS_NO_DATA,
+                Trait.ENDS_LOGINS,
+                Trait.BACKLOG,
+                Trait.UNREACHED_SERVICE,
+                Trait.TORN_BY_OUTAGE)
             || (random.nextInt(25) == 0 && !trait.isOfShop()),
         Duration.ofMillis(
             trait.isAnyOf(Trait.FLAKY_TESTS, Trait.LEAKS_SLOWLY)

@@ -93,7 +93,7 @@ final class RecoveryCheck {
     source = new TrafficSource(copy, mode, runs, coordinator);
     traffic = new FaultTraffic(copy, source, evidence, items);
     moments = new FaultMoments(copy, suite, mode, evidence, traffic, runs, coordinator);
-    egress = new EgressCheck(copy, source.recorder());
+    egress = new EgressCheck(copy);
     coordinator.began(copy, this::endEarly);
   }
 
@@ -119,7 +119,7 @@ final class RecoveryCheck {
     if (!result.outcome().isPass()) {
       throw new NoVerdict(result);
     }
-    source.allow(egress.started(settings.get(CommandWorkload.TRAFFIC)), egress);
+    source.allow(egress.started(settings.get(CommandWorkload.TRAFFIC)));
     source.start();
     started();
   }
@@ -140,14 +140,19 @@ final class RecoveryCheck {
   private RecoveryResult awaitFirstPasses() {
     Duration limit = settings.get(CommandWorkload.SETUP_LIMIT);
     if (runs.needsSetup()) {
-      RecoveryResult result = follow(new SetupRule(copy.now(), limit), Urgency.USUAL);
+      RecoveryResult result = follow(watched(new SetupRule(copy.now(), limit)), Urgency.USUAL);
       runs.endSetup();
       egress.endSetup();
       if (!result.outcome().isPass()) {
         return result;
       }
     }
-    return follow(new StartRule(copy.now(), limit), Urgency.USUAL);
+    return follow(watched(new StartRule(copy.now(), limit)), Urgency.USUAL);
+  }
+
+  /** A start that was interrupted is judged by its own evidence. */
+  private Rule watched(Rule ofStart) {
+    return firstStart.isPresent() ? ofStart : new StartWatch(ofStart, copy, settings);
   }
 
   private void started() {
@@ -160,7 +165,6 @@ final class RecoveryCheck {
     firstStart = Optional.empty();
     Optional<String> unfit = items.flatMap(ItemClients::learn);
     if (unfit.isPresent()) {
-      egress.itemsFail();
       throw NoVerdict.ofUnusableTests(unfit.get());
     }
     resumeWrites();

@@ -32,6 +32,7 @@ import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.workload.settings.Settings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -359,7 +360,11 @@ final class RecoveryEvidence {
             seen.stops,
             seen.missesStops,
             egress.hasNewRefusals(),
-            tests.outcome().isPass() ? warnings(steps, cluster) : List.of());
+            tests.outcome().isPass()
+                ? warnings(steps, cluster).stream()
+                    .sorted(Comparator.comparing(each -> !each.symptom().isHarm()))
+                    .toList()
+                : List.of());
     RecoveryResult result = outcomes.judge(all);
     Optional<String> refusals = egress.refusalsBeside(result);
     result = explained(result, refusals).with(details(result, all, steps, cluster, refusals));

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.recovery.Observation;
 import dev.ordeal.harness.recovery.calls.RecordedRun;
 import java.util.ArrayList;
@@ -43,11 +42,6 @@ final class TrafficRecorder {
       passed.clear();
     }
     present = Optional.empty();
-  }
-
-  /** Returns what the tests have under way. Any thread may ask. */
-  Egress.Request underWay() {
-    return present.map(RecordedRun::underWay).orElse(Egress.Request.NONE);
   }
 
   boolean isComplete() {

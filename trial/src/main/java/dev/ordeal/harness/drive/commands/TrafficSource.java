@@ -71,20 +71,9 @@ final class TrafficSource {
     return traffic.filter(CopyTraffic::isSending);
   }
 
-  /** Sets what may be sent again, until repeated reads seem to lead outside. */
-  void allow(TrafficMode allowed, EgressCheck egress) {
+  /** Sets what may be sent again. */
+  void allow(TrafficMode allowed) {
     runs.resender().setMode(allowed);
-    if (allowed.repeatsRequests()) {
-      egress.watchReads(
-          runs.tests()::isRunning,
-          to -> {
-            stop();
-            runs.resender().setMode(TrafficMode.TESTS);
-            tell(
-                TrafficNote.ofTests(
-                    "their repeated reads may have caused the connections from " + to.words()));
-          });
-    }
   }
 
   private void tell(TrafficNote note) {
@@ -173,9 +162,6 @@ final class TrafficSource {
     Optional<TrafficRecorder.Runs> both = recording.finish();
     if (both.isEmpty()) {
       return recording.problem().map("Ordeal cannot see their requests: "::concat);
-    }
-    if (!runs.resender().mode().repeatsRequests()) {
-      return Optional.of("their requests may lead outside of the stack");
     }
     try {
       if (!runs.resender().open(both.get().later())) {

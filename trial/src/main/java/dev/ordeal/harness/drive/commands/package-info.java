@@ -13,9 +13,9 @@
  *       Every request of Ordeal passes the {@code Resender}, which enforces the setting {@code
  *       traffic}, and is sent by {@code relay.pl}.
  *   <li>They keep repeated requests inside. An {@code EgressGuard} runs {@code egress.pl} in the
- *       engine's network, and asks the copy's {@code Egress} about each connection that leaves. The
- *       {@code EgressPolicy} of the search closes or opens the way out, and {@code EgressCheck}
- *       derives what may be repeated.
+ *       engine's network, and asks the copy's {@code Egress} about each connection that leaves.
+ *       Only shared hosts get through, and {@code EgressCheck} keeps a refusal from being blamed on
+ *       the stack.
  *   <li>They break single calls. {@code CallTaps} run {@code calls.pl} in each container's network,
  *       and report the calls of one run to a {@code RecordedRun}, from which the {@code CallMap} is
  *       learned. A {@code CallBreaker} breaks the call, and {@code CallerRestarts} kills its caller

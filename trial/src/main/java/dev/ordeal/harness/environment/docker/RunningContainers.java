@@ -68,7 +68,7 @@ public final class RunningContainers implements Environment {
   public Deployment launch(Target target, ClusterPlan plan, LaunchProgress progress)
       throws EnvironmentException {
     check(target);
-    return new Borrower(engine(), target, plan, progress, "", Optional.empty())
+    return new Borrower(engine(), target, plan, progress, "", Optional.empty(), Optional.empty())
         .borrow(containers, Optional.empty(), List.of());
   }
 

@@ -4,6 +4,7 @@ import dev.ordeal.check.explain.Phrases;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where a service connects to, outside of its copy.
@@ -39,12 +40,14 @@ public record Destination(String service, List<String> hosts, int port, boolean 
         Math.max(0, all.size() - MOST_NAMED));
   }
 
-  /** Returns the option that allows them. */
-  public static String shareOption(Collection<Destination> all) {
-    return all.stream()
-        .limit(MOST_NAMED)
-        .flatMap(each ->
-            each.hosts.stream().map(host -> host.equals(MACHINE) ? each.withPort(host) : host))
+  /** Returns the option that allows them, beside the hosts that are shared already. */
+  public static String shareOption(SharedHosts shared, Collection<Destination> more) {
+    Stream<String> names =
+        more.stream()
+            .limit(MOST_NAMED)
+            .flatMap(each ->
+                each.hosts.stream().map(host -> host.equals(MACHINE) ? each.withPort(host) : host));
+    return Stream.concat(shared.names().stream(), names)
         .distinct()
         .collect(Collectors.joining(",", "--share ", ""));
   }

@@ -24,9 +24,13 @@ public record SharedHosts(List<String> names) {
   /** The name under which this machine's namespaces and addresses are shared. */
   public static final String HOST = "host";
 
+  /** The name that shares the outside as a whole. */
+  public static final String ALL = "all-hosts";
+
   /** Returns whether a value of {@code --share} has the form of a host. */
   public static boolean isHost(String name) {
     return name.equals(HOST)
+        || name.equals(ALL)
         || name.matches(
             "[\\w-]+(\\.[\\w-]+)+(:\\d+)?|[\\w-]+:\\d+|\\p{XDigit}*:[\\p{XDigit}:]*:\\p{XDigit}+");
   }

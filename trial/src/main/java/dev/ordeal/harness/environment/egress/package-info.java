@@ -1,5 +1,5 @@
 /**
- * Decides whether the real copies of a stack may connect to hosts outside, and does no I/O. Read
+ * Keeps track of what the real copies of a stack send to hosts outside, and does no I/O. Read
  * {@link dev.ordeal.harness.environment.egress.EgressPolicy} first.
  *
  * <p>This package is internal.

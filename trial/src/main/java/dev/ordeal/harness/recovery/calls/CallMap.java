@@ -35,6 +35,13 @@ public record CallMap(
    */
   public record Entry(Call call, int position, int calls, boolean hasReply) {}
 
+  private static final String NO_CALLS = "the tests cause no call from one service to another";
+
+  /** Returns whether the stack may make calls although this map has none. */
+  public boolean hidesCalls() {
+    return obstacle.filter(why -> !why.equals(NO_CALLS)).isPresent();
+  }
+
   /** Keeps what two runs have in common. */
   public static CallMap of(RecordedRun first, RecordedRun second) {
     Set<Call> earlier =
@@ -90,7 +97,7 @@ public record CallMap(
             List.of(),
             Optional.of(
                 second.calls().isEmpty()
-                    ? "the tests cause no call from one service to another"
+                    ? NO_CALLS
                     : "the tests cause different calls in each run"))
         : new CallMap(entries, pooled, callers, remarks(second), Optional.empty());
   }

@@ -216,8 +216,13 @@ public final class CallOrder {
     return entry.position() >= entry.calls() - 1 ? Kind.COMMIT : Kind.WRITE;
   }
 
+  /** Returns the request that causes a call, if that request writes. */
+  public static Optional<Call.Request> writeOf(Call call) {
+    return call.request().filter(each -> Kind.of(each.name()) == Kind.WRITE);
+  }
+
   private static boolean isInWrite(Call call) {
-    return call.request().filter(each -> Kind.of(each.name()) == Kind.WRITE).isPresent();
+    return writeOf(call).isPresent();
   }
 
   private static Rank rank(Kind kind, boolean isNew, Call call) {

@@ -3,7 +3,6 @@ package dev.ordeal.harness.recovery.calls;
 import dev.ordeal.harness.environment.CallTaps;
 import dev.ordeal.harness.environment.CallTaps.Action;
 import dev.ordeal.harness.environment.CallTaps.Decision;
-import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.walk.Call;
 import dev.ordeal.report.search.CallFault;
 import java.util.ArrayList;
@@ -343,15 +342,6 @@ public final class RecordedRun implements CallTaps.Listener {
             .map(SeenCall::exchange)
             .distinct()
             .count();
-  }
-
-  /** Returns what the services are working on. */
-  public synchronized Egress.Request underWay() {
-    List<Exchange> open = requests.stream().filter(each -> !each.hasEnded()).toList();
-    if (open.isEmpty()) {
-      return Egress.Request.NONE;
-    }
-    return open.stream().anyMatch(Exchange::isRead) ? Egress.Request.READ : Egress.Request.WRITE;
   }
 
   /** Sets what runs, in the thread of a tap, once no further call is looked at. */

@@ -5,7 +5,7 @@ import dev.ordeal.harness.environment.egress.EgressPolicy;
 /** Which requests Ordeal may send to a real stack, and what is under way when a fault strikes. */
 public enum TrafficMode {
   /**
-   * As {@link #REQUESTS} where Ordeal sees the way out of a copy, and as {@link #READS} elsewhere.
+   * As {@link #REQUESTS} where the way out of a copy is closed, and as {@link #READS} elsewhere.
    */
   AUTO,
 
@@ -21,21 +21,11 @@ public enum TrafficMode {
     return this == AUTO || this == REQUESTS || this == READS;
   }
 
-  /**
-   * Returns the mode in which no repeated request leads outside of the stack. A write may do so at
-   * any later time, through a worker.
-   *
-   * @param doReadsStayInside whether only writes of the tests have been seen to lead outside
-   */
-  public TrafficMode within(EgressPolicy.State wayOut, boolean doReadsStayInside) {
-    if (!repeatsRequests()) {
+  /** Returns what {@link #AUTO} stands for with this way out, or else the mode itself. */
+  public TrafficMode within(EgressPolicy.State wayOut) {
+    if (this != AUTO) {
       return this;
     }
-    return switch (wayOut) {
-      case CLOSED -> this == AUTO ? REQUESTS : this;
-      case UNSEEN -> this == AUTO ? READS : this;
-      case OPEN -> doReadsStayInside ? READS : TESTS;
-      case UNDECIDED -> TESTS;
-    };
+    return wayOut == EgressPolicy.State.OPEN ? READS : REQUESTS;
   }
 }

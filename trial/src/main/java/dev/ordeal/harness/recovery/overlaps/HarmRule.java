@@ -73,7 +73,11 @@ public record HarmRule(Overlapped seen, OverlapMap map, Order plain, Set<Order.F
 
   private List<Harm> ofTests(Order order) {
     List<Harm> harms = new ArrayList<>();
-    boolean hasConflict = seen.later().stream().anyMatch(each -> each.reading().isRateLimit());
+    boolean hasConflict =
+        seen.later().stream().anyMatch(each -> each.reading().isRateLimit())
+            || (seen.copy().is(Result.REFUSAL)
+                && !isRead(seen.step().request())
+                && hasSucceeded(order.readingOfCopy()));
     boolean isSameSoFar = true;
     for (Answered each : seen.during()) {
       Optional<Reading> alone = order.reading(each.name());

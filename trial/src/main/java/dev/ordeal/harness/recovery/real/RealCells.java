@@ -228,7 +228,6 @@ public record RealCells(
             .filter(step -> faulted.contains(step.call().dependency()))
             .filter(step -> callers.contains(step.call().caller()))
             .filter(step -> Math.floorMod(hash.applyAsInt(step), shards) == shard - 1)
-            .limit(most)
             .toList();
   }
 

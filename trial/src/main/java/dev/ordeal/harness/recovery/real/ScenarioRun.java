@@ -4,9 +4,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.environment.egress.Destination;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
-import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Coordinator;
 import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.EgressNotes;
@@ -16,6 +14,7 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.walk.WalkStep;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -66,11 +65,12 @@ public final class ScenarioRun implements Coordinator {
     try (RealStack.Copies copies =
         RealStack.of(scenario.plan().target()).orElseThrow().copies(/* isAlone= */ true)) {
       ScenarioRun run = new ScenarioRun(scenario, copies, output, activities);
-      Ended ended = scenario.interruptsStart() ? run.interruptStart() : run.untilDecided(scenario);
+      Ended ended =
+          run.controlled(scenario.interruptsStart() ? run.interruptStart() : run.runOnce(scenario));
       if (ended.result().outcome() == RecoveryResult.Outcome.UNUSABLE_TESTS) {
         copies.hindrances().forEach(run::note);
       }
-      if (!copies.egress().wanted().isEmpty() || run.notes.left() > 0) {
+      if (!copies.egress().refused().isEmpty() || run.notes.left() > 0) {
         run.notes.tally().ifPresent(run::note);
       }
       copies.leftBehind().forEach(run::note);
@@ -90,40 +90,34 @@ public final class ScenarioRun implements Coordinator {
         run);
   }
 
+  /**
+   * Believes failing tests, or missing items, only if a copy without the fault passes as often and
+   * as long. Any other failure has had its control on its own copy.
+   */
+  private Ended controlled(Ended ended) throws TrialException, IOException {
+    RecoveryResult result = ended.result();
+    if (result.outcome() != RecoveryResult.Outcome.BROKEN && result.wrongItems() == 0) {
+      return ended;
+    }
+    output.accept("checking that the tests pass without the fault");
+    WalkStep watch =
+        new WalkStep.WatchSuite(
+            result.runs(), Duration.ofMillis(result.settledMillis()).toNanos(), result.items());
+    Ended control = runOnce(scenario.withSteps(List.of(watch)));
+    return control.result().outcome().isPass() ? ended : control;
+  }
+
   private Optional<RecoveryResult> lastResult() {
     return decisions.stream().map(CopyEvent.Decided::result).reduce((earlier, later) -> later);
   }
 
-  private Ended untilDecided(Scenario steps) throws TrialException, IOException {
-    while (true) {
-      Ended ended = runOnce(steps);
-      Optional<EgressPolicy.Retry> retry =
-          ended.result().outcome().isUnfit() ? copies.egress().retry() : Optional.empty();
-      if (retry.isEmpty()) {
-        return ended;
-      }
-      note(notes.of(retry.get()));
-    }
-  }
-
   /** Only a start that is left alone can show whether a refused connection matters. */
   private Ended interruptStart() throws TrialException, IOException {
-    Ended closed = runOnce(scenario);
-    if (closed.result().outcome().isPass() || copies.egress().wanted().isEmpty()) {
-      return closed;
+    Ended interrupted = runOnce(scenario);
+    if (interrupted.result().outcome().isPass() || copies.egress().refused().isEmpty()) {
+      return interrupted;
     }
-    Ended plain = untilDecided(scenario.withSteps(List.of(new WalkStep.AwaitSuite())));
-    Optional<Destination> call = copies.egress().unaskedCall();
-    if (call.isPresent()) {
-      return new Ended(
-          RecoveryResult.of(
-              RecoveryResult.Outcome.UNCLEAR,
-              "The first start is not interrupted, since it may call the outside, from %s. To allow that, add %s."
-                  .formatted(
-                      call.get().words(), Destination.shareOption(copies.egress().wanted()))),
-          /* tookEffect= */ false,
-          Optional.empty());
-    }
+    Ended plain = runOnce(scenario.withSteps(List.of(new WalkStep.AwaitSuite())));
     return plain.result().outcome().isPass() ? runOnce(scenario) : plain;
   }
 
@@ -131,12 +125,10 @@ public final class ScenarioRun implements Coordinator {
     output.accept("note: " + words);
   }
 
-  private void started(Baseline baseline) {
+  private void started() {
     TrafficMode asked = scenario.plan().workload().settings().get(CommandWorkload.TRAFFIC);
-    EgressPolicy.State state = copies.egress().state();
-    if (state == EgressPolicy.State.OPEN
-        || (state == EgressPolicy.State.UNSEEN && asked.repeatsRequests())) {
-      note(notes.beforeFaults(asked, "about " + baseline.runsOfCell() + " times"));
+    if (copies.egress().state() == EgressPolicy.State.OPEN && asked.repeatsRequests()) {
+      note(notes.beforeFaults(asked));
     }
   }
 
@@ -144,8 +136,8 @@ public final class ScenarioRun implements Coordinator {
   public void tell(CopyEvent event) {
     if (event instanceof CopyEvent.Decided decided) {
       decisions.add(decided);
-    } else if (event instanceof CopyEvent.Started started) {
-      started(started.baseline());
+    } else if (event instanceof CopyEvent.Started) {
+      started();
     } else if (event instanceof CopyEvent.Says says) {
       output.accept(says.words());
     } else if (event instanceof CopyEvent.Working working) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +64,15 @@ final class CallQueue {
 
   private Optional<List<CallMap.Entry>> entries = Optional.empty();
   private Optional<String> obstacle = Optional.empty();
+  private Optional<String> whyUnlearned = Optional.empty();
+  private boolean hasHiddenCalls;
+
+  /** The faults that {@code --seeds} has cut off. */
+  private List<BreakCall> beyondLimit = List.of();
+
+  /** The likeliest fault of each write. */
+  private final Set<Question> needed = new HashSet<>();
+
   private int learnedStarts;
   private boolean takesDrops = true;
   private boolean takesHolds = true;
@@ -109,7 +119,15 @@ final class CallQueue {
     map.remarks().forEach(this::note);
     unlearned.addAll(map.callers());
     noteObstacle();
-    share.orElseThrow().apply(CallOrder.of(map)).forEach(this::add);
+    hasHiddenCalls = map.hidesCalls();
+    List<BreakCall> steps =
+        Evidence.neededFirst(share.orElseThrow().apply(CallOrder.of(map)), CallQueue::writeOf);
+    steps.stream().limit(most).forEach(this::add);
+    beyondLimit = steps.stream().skip(most).toList();
+    Set<Call.Request> writes = new HashSet<>();
+    questions.stream()
+        .filter(each -> writeOf(stepOf(each)).filter(writes::add).isPresent())
+        .forEach(needed::add);
     if (!questions.isEmpty()) {
       output.accept(
           new Command.Say(
@@ -118,6 +136,28 @@ final class CallQueue {
                       Phrases.count(map.entries().size(), "call"),
                       Phrases.count(questions.size(), "way"))));
     }
+  }
+
+  private static Optional<Call.Request> writeOf(BreakCall step) {
+    return CallOrder.writeOf(step.call());
+  }
+
+  /** A write is missing if none of its calls was broken, although one could have been. */
+  Evidence evidence() {
+    if (share.isPresent() && (entries.isEmpty() || (hasHiddenCalls && obstacle.isPresent()))) {
+      return new Evidence(List.of("any broken call"), 0);
+    }
+    List<Question> broken = questions.stream().filter(each -> attempt(each).wasBroken()).toList();
+    Set<Call.Request> covered =
+        broken.stream().flatMap(each -> writeOf(stepOf(each)).stream()).collect(Collectors.toSet());
+    return new Evidence(
+        Stream.concat(unblocked().map(CallQueue::stepOf), beyondLimit.stream())
+            .flatMap(step -> writeOf(step).stream())
+            .distinct()
+            .filter(write -> !covered.contains(write))
+            .map(write -> "a broken call in " + write.words())
+            .toList(),
+        broken.size());
   }
 
   private void noteObstacle() {
@@ -192,8 +232,16 @@ final class CallQueue {
     return Collections.min(List.of(needed, FOR_DROPS.minus(spent)));
   }
 
-  /** After a stuck stack or a lost item, each further call of those services would wait as long. */
+  /** A suspicion that the table has forgotten is tried again, whatever time is left. */
   private Stream<Question> waiting() {
+    return unblocked()
+        .filter(each ->
+            each.forgottenSuspicion().isPresent()
+                || (stepOf(each).way().isLasting() ? takesHolds : takesDrops));
+  }
+
+  /** After a stuck stack or a lost item, each further call of those services would wait as long. */
+  private Stream<Question> unblocked() {
     Set<String> blocked =
         questions.stream()
             .filter(each -> each.hasBegun() && !each.isSettledAs(Outcome::isPass))
@@ -205,8 +253,7 @@ final class CallQueue {
             .map(each -> each.fault().target())
             .collect(Collectors.toSet());
     return questions.stream()
-        .filter(each -> !each.hasBegun() && !blocked.contains(each.fault().target()))
-        .filter(each -> stepOf(each).way().isLasting() ? takesHolds : takesDrops);
+        .filter(each -> !each.hasBegun() && !blocked.contains(each.fault().target()));
   }
 
   private static boolean takesLong(RecoveryResult look) {
@@ -225,6 +272,7 @@ final class CallQueue {
             .min(
                 Comparator.comparing((Question each) ->
                         crashes.getOrDefault(each.fault().target(), 0) >= CRASHES_IN_A_ROW)
+                    .thenComparing(each -> !needed.contains(each))
                     .thenComparing(each -> stepOf(each).way().isLasting())
                     .thenComparing(each -> isQuick(each) == prefersRestarts())
                     .thenComparing(each -> isOfStart(each) != areStartsBehind()));
@@ -232,6 +280,7 @@ final class CallQueue {
         takesDrops
             && questions.size() < most
             && !unlearned.isEmpty()
+            && next.filter(needed::contains).isEmpty()
             && (prefersRestarts() || next.filter(CallQueue::isQuick).isEmpty())
             && next.filter(each ->
                     isOfStart(each) || (stepOf(each).restartsCaller() && !areStartsBehind()))
@@ -271,9 +320,22 @@ final class CallQueue {
   void failedToLearn(RecoveryResult why) {
     if (entries.isEmpty() && share.isPresent()) {
       entries = Optional.of(List.of());
-      note("no call is broken. " + why.words());
+      hasHiddenCalls = true;
+      whyUnlearned = Optional.of("no call is broken. " + why.words());
+      whyUnlearned.ifPresent(this::note);
       obstacle = Optional.of(why.words().replaceFirst("\\.$", ""));
     }
+  }
+
+  /** A table that begins again may learn what it could not. Returns the note that this outdates. */
+  Optional<String> beginAgain() {
+    Optional<String> outdated = whyUnlearned;
+    if (outdated.isPresent()) {
+      entries = Optional.empty();
+      obstacle = Optional.empty();
+      whyUnlearned = Optional.empty();
+    }
+    return outdated;
   }
 
   /** Hears how the trial of a broken call has ended. */
@@ -336,6 +398,7 @@ final class CallQueue {
             .map(Diagnosis::title)
             .or(call::evidence);
     if (call.answer().isEmpty()) {
+      suspicion = suspicion.or(call::forgottenSuspicion);
       return new CallRow.Attempt(
           way,
           suspicion.isPresent() ? CallRow.State.SUSPECTED : CallRow.State.LEFT_OUT,

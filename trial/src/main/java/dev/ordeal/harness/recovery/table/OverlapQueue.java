@@ -38,12 +38,18 @@ final class OverlapQueue {
   private static final int MOST_QUEUED = 3;
 
   private final Optional<UnaryOperator<List<Overlap>>> share;
+  private final long most;
   private final Consumer<Command> output;
   private final List<Overlap> waiting = new ArrayList<>();
   private final List<Question> questions = new ArrayList<>();
   private final Map<Question, OverlapFate> fates = new HashMap<>();
   private final List<Overlap> leftOut = new ArrayList<>();
+
+  /** The overlaps that {@code --seeds} has cut off. */
+  private final List<Overlap> beyondLimit = new ArrayList<>();
+
   private Optional<OverlapMap> map = Optional.empty();
+  private Optional<String> whyUnlearned = Optional.empty();
   private boolean takesMore = true;
   private Duration spent = Duration.ZERO;
 
@@ -52,7 +58,8 @@ final class OverlapQueue {
    *
    * @param share picks those that it tries; empty if it tries none
    */
-  OverlapQueue(Optional<UnaryOperator<List<Overlap>>> share, Consumer<Command> output) {
+  OverlapQueue(Optional<UnaryOperator<List<Overlap>>> share, long most, Consumer<Command> output) {
+    this.most = most;
     this.share = share;
     this.output = output;
   }
@@ -69,13 +76,62 @@ final class OverlapQueue {
     if (map.isEmpty() && share.isPresent()) {
       map = Optional.of(requests);
       requests.remark().ifPresent(this::note);
-      waiting.addAll(share.get().apply(OverlapOrder.of(requests)));
+      List<Overlap> steps =
+          Evidence.neededFirst(share.get().apply(OverlapOrder.of(requests)), this::writeOf);
+      steps.stream().limit(most).forEach(waiting::add);
+      steps.stream().skip(most).forEach(beyondLimit::add);
     }
+  }
+
+  private Optional<Call.Request> writeOf(Overlap step) {
+    return map.flatMap(all -> all.find(step.request()))
+        .filter(request -> !request.isRead())
+        .map(OverlapMap.Entry::name);
+  }
+
+  /** A write is missing if none of its overlaps has a verdict, although one could have had. */
+  Evidence evidence() {
+    if (share.isPresent() && (map.isEmpty() || hasFailedToLearn())) {
+      return new Evidence(List.of("any overlap"), 0);
+    }
+    List<Call.Request> covered =
+        questions.stream()
+            .filter(each -> row(each).tried() > 0)
+            .map(each -> stepOf(each).request())
+            .toList();
+    return new Evidence(
+        Stream.of(
+                waiting.stream(),
+                questions.stream().filter(each -> !each.hasBegun()).map(OverlapQueue::stepOf),
+                beyondLimit.stream())
+            .flatMap(some -> some)
+            .flatMap(step -> writeOf(step).stream())
+            .distinct()
+            .filter(write -> !covered.contains(write))
+            .map(write -> "an overlap of " + write.words())
+            .toList(),
+        covered.size());
   }
 
   /** Hears that a copy could not learn the calls. */
   void failedToLearn(RecoveryResult why) {
-    learned(new OverlapMap(List.of(), Optional.of("no requests are overlapped. " + why.words())));
+    if (map.isEmpty() && share.isPresent()) {
+      whyUnlearned = Optional.of("no requests are overlapped. " + why.words());
+      learned(new OverlapMap(List.of(), whyUnlearned));
+    }
+  }
+
+  /** A table that begins again may learn what it could not. Returns the note that this outdates. */
+  Optional<String> beginAgain() {
+    Optional<String> outdated = whyUnlearned;
+    map = map.filter(any -> outdated.isEmpty());
+    whyUnlearned = Optional.empty();
+    return outdated;
+  }
+
+  /** Returns whether more time would not help, since the tests have failed under the taps. */
+  boolean hasFailedToLearn() {
+    return whyUnlearned.isPresent();
   }
 
   void takeNoMore() {
@@ -96,14 +152,18 @@ final class OverlapQueue {
 
   /** Returns whether a copy has anything to do here. */
   boolean hasWork() {
-    return takesMore
-        && share.isPresent()
-        && (map.isEmpty() || !waiting.isEmpty() || unbegun().isPresent());
+    return unbegun().isPresent()
+        || (takesMore && share.isPresent() && (map.isEmpty() || !waiting.isEmpty()));
   }
 
-  /** A table that has begun again has forgotten the questions that were open. */
+  /**
+   * A table that has begun again has forgotten the questions that were open. One that was suspected
+   * is tried again, whatever time is left.
+   */
   private Optional<Question> unbegun() {
-    return questions.stream().filter(each -> !each.hasBegun()).findFirst();
+    return questions.stream()
+        .filter(each -> !each.hasBegun() && (takesMore || each.forgottenSuspicion().isPresent()))
+        .findFirst();
   }
 
   /** Returns the next job, if it {@link #hasWork has any}. */
@@ -182,6 +242,7 @@ final class OverlapQueue {
   private void leaveOut(Predicate<Overlap> which) {
     waiting.stream().filter(which).forEach(leftOut::add);
     waiting.removeIf(which);
+    beyondLimit.removeIf(which);
   }
 
   /** Returns each request with what its overlaps have shown so far. */

@@ -107,6 +107,7 @@ public final class Question {
   private List<Question> earlier = List.of();
 
   private Optional<String> evidence = Optional.empty();
+  private Optional<String> forgottenSuspicion = Optional.empty();
   private Optional<Diagnosis> likelyDiagnosis = Optional.empty();
   private boolean isShown;
   private int missedRepeats;
@@ -227,6 +228,7 @@ public final class Question {
 
   /** Forgets its trials, since something else than the stack may have caused their results. */
   void forget() {
+    forgottenSuspicion = evidence.or(() -> forgottenSuspicion);
     begun.clear();
     suspected.clear();
     reports.clear();
@@ -235,6 +237,11 @@ public final class Question {
     isShown = false;
     missedRepeats = 0;
     answer = Optional.empty();
+  }
+
+  /** Returns why it was suspected before its trials were forgotten. */
+  Optional<String> forgottenSuspicion() {
+    return forgottenSuspicion;
   }
 
   /** Opens it again, since its fault has failed in a later trial, which counts as this kind. */

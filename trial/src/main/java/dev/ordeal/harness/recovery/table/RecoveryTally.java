@@ -4,6 +4,7 @@ import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
 import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.ServiceFault;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;
@@ -100,10 +101,17 @@ public final class RecoveryTally {
             result.words(),
             result.wrongItems(),
             result.items(),
-            state == State.INVALID ? "warning" : result.details().brief(),
+            state == State.INVALID ? nameOfWarned(result) : result.details().brief(),
             result.details().diagnoses(),
             result.details().caveats(),
             isReal ? result.details().impacts() : List.of()));
+  }
+
+  private static String nameOfWarned(RecoveryResult result) {
+    return result.details().diagnoses().stream()
+            .anyMatch(each -> each.symptom() == Diagnosis.Symptom.LOSES_EARLIER_DATA)
+        ? "data gone"
+        : "warning";
   }
 
   /** Counts a stack that has not come as far as its first fault, and so says nothing of a cell. */

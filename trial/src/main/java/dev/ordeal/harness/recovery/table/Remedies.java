@@ -1,8 +1,6 @@
 package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.environment.egress.EgressPolicy;
-import dev.ordeal.harness.recovery.EgressNotes;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
@@ -54,11 +52,6 @@ final class Remedies {
         setup.stack().withNewJobs(unfit.details().jobs(), this::note);
     if (withJobs.isPresent()) {
       return Optional.of(new Remedy(setup.with(withJobs.get()), Optional.empty()));
-    }
-    Optional<EgressPolicy.Retry> retry = copies.egress().retry();
-    if (retry.isPresent()) {
-      output.accept(new Command.Say(new EgressNotes(copies.egress()).of(retry.get())));
-      return Optional.of(new Remedy(setup, Optional.empty()));
     }
     boolean isFlaky = unfit.otherCause() == OtherCause.FLAKY_TESTS;
     Optional<TrafficMode> traffic =
@@ -127,7 +120,6 @@ final class Remedies {
 
   private Remedy alone(Remedy remedy, String why) {
     copies.runAlone();
-    copies.egress().undoUselessOpening();
     note(Room.oneCopy(why));
     return new Remedy(remedy.setup().alone(), remedy.proof());
   }

@@ -92,7 +92,7 @@ public final class TableMachine {
     startNanos = now;
     planner = new TablePlanner(plan.recoveryLimit(), this::give);
     calls = new CallQueue(plan.calls(setup.stack()), plan.most(), plan.recoveryLimit(), this::give);
-    overlaps = new OverlapQueue(plan.overlaps(setup.stack()), this::give);
+    overlaps = new OverlapQueue(plan.overlaps(setup.stack()), plan.most(), this::give);
     remedies = new Remedies(copies, this::give);
     results = new TableResults(plan, planner, calls, overlaps, copies, commands::add);
     results.plan(setup.stack());
@@ -289,6 +289,8 @@ public final class TableMachine {
         /* keepsPasses= */ unfit
             .filter(why -> why.result().outcome() == Outcome.CANNOT_FAIL)
             .isEmpty());
+    calls.beginAgain().ifPresent(results::withdraw);
+    overlaps.beginAgain().ifPresent(results::withdraw);
     results.plan(setup.stack());
     Optional<String> proof = remedy.get().proof();
     present =

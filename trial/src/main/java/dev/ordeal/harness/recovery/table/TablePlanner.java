@@ -105,12 +105,16 @@ final class TablePlanner {
 
   /** Returns the cells that can begin. */
   Stream<Question> waiting() {
-    return all().filter(each -> takesCells && !each.hasBegun() && isDue(each));
+    return all().filter(each -> mayBegin(each) && isDue(each));
   }
 
   /** Returns the waiting cells that a copy can take once it has started. */
   Stream<Question> waitingForCopy() {
-    return all().filter(each -> takesCells && !each.hasBegun() && !each.isFirstStart());
+    return all().filter(each -> mayBegin(each) && !each.isFirstStart());
+  }
+
+  private boolean mayBegin(Question cell) {
+    return !cell.hasBegun() && (takesCells || cell.forgottenSuspicion().isPresent());
   }
 
   /** The moments of a first start go two at a time, until one fails or does not come. */

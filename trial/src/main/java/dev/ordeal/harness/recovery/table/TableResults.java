@@ -2,7 +2,6 @@ package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.environment.egress.Destination;
 import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.EgressNotes;
 import dev.ordeal.harness.recovery.RecoveryResult;
@@ -12,12 +11,13 @@ import dev.ordeal.harness.recovery.RecoveryTrials;
 import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
 import dev.ordeal.harness.recovery.TrafficNote;
 import dev.ordeal.harness.recovery.calls.TrafficMode;
-import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.OverlapRow;
 import dev.ordeal.report.search.RecoveryCell;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -44,6 +44,7 @@ public final class TableResults {
   private final List<TrafficNote> traffic = new ArrayList<>();
 
   private final Set<String> trafficNotes = new HashSet<>();
+  private Duration guessOfLook = Duration.ZERO;
   private Optional<TrafficNote> saidTraffic = Optional.empty();
   private RecoveryTrials trials = new RecoveryTrials(List.of(), List.of(), List.of());
   private RecoveryTally tally = new RecoveryTally(trials, /* isReal= */ true);
@@ -100,6 +101,10 @@ public final class TableResults {
     say(words);
   }
 
+  void withdraw(String note) {
+    notes.remove(note);
+  }
+
   /** A table that begins again says only what has changed. */
   private void say(String note) {
     if (said.add(note)) {
@@ -139,41 +144,11 @@ public final class TableResults {
 
   /** Says what can leave the stack, once its tests have passed on the first copy. */
   void started(Baseline baseline, Setup setup) {
+    // A look takes two runs, and the copies take turns at the tests.
+    guessOfLook = Duration.ofNanos(8 * baseline.runNanos()).plusSeconds(2);
     planWithOutside(trials, setup.stack());
-    copies.egress().unaskedCall().ifPresent(this::leaveOutFirstStarts);
-    long cells = planner.all().filter(each -> !each.hasBegun()).count();
-    // The first copy is watched without a fault, and the last shows that the tests can fail.
-    String runs =
-        "about "
-            + Phrases.count((cells + 2) * baseline.runsOfCell(), "time")
-            + plan.calls(setup.stack())
-                .map(any -> ", plus up to 40 for each call between services")
-                .orElse("")
-            + plan.overlaps(setup.stack())
-                .map(any -> ", plus a few for each overlap of reads")
-                .orElse("")
-            + setup
-                .stack()
-                .suite()
-                .flatMap(TestSuite::items)
-                .map(any -> ", beside many runs of your write command")
-                .orElse("");
-    noteOfTraffic(new EgressNotes(copies.egress()).beforeFaults(setup.traffic(), runs));
+    noteOfTraffic(new EgressNotes(copies.egress()).beforeFaults(setup.traffic()));
     copies.leftBehind().forEach(this::say);
-  }
-
-  private void leaveOutFirstStarts(Destination call) {
-    String why = "the stack may call the outside as it starts, from " + call.words();
-    RecoveryTrials rest =
-        trials.without(cell -> Optional.of(why).filter(any -> cell.isFirstStart()));
-    rest.leftOut().stream().skip(trials.leftOut().size()).forEach(this::note);
-    List<Cell> order =
-        planner
-            .all()
-            .flatMap(each -> each.fault().cell().stream())
-            .filter(rest.cells()::contains)
-            .toList();
-    plan(rest, order);
   }
 
   void settled(Question question) {
@@ -260,6 +235,33 @@ public final class TableResults {
 
   public List<OverlapRow> overlaps() {
     return overlaps.rows();
+  }
+
+  /** Names the broken calls and overlaps that a pass needs, and that the search has not tried. */
+  public List<String> untried() {
+    return Stream.concat(
+            calls.evidence().missing().stream(), overlaps.evidence().missing().stream())
+        .toList();
+  }
+
+  /** Says how much time would do for those, unless no call can be broken at all. */
+  public Optional<String> shortfall(Duration took) {
+    List<String> untried = untried();
+    if (untried.isEmpty() || whyNoCalls().isPresent() || overlaps.hasFailedToLearn()) {
+      return Optional.empty();
+    }
+    Duration more =
+        Collections.max(
+            List.of(
+                calls.evidence().timeLeft(took, guessOfLook),
+                overlaps.evidence().timeLeft(took, guessOfLook)));
+    int named = Math.min(3, untried.size());
+    return Optional.of(
+        "A pass needs the likeliest broken call and overlap of each write, but the search has not tried %s. At this pace, --time-limit %sm would do%s."
+            .formatted(
+                Phrases.joined(untried.subList(0, named), untried.size() - named),
+                took.plus(more).toMinutes() + 2,
+                plan.most() == Long.MAX_VALUE ? "" : ", without --seeds"));
   }
 
   /** Says why no call could be broken, although that was planned. */

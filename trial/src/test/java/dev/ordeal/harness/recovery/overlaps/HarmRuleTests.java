@@ -243,6 +243,17 @@ class HarmRuleTests {
   }
 
   @Test
+  void a_copy_that_was_refused_has_lost_no_update() {
+    tests("POST /comments", "GET /usage");
+    usually("201 {'id': ?}", "200 {'requests': 1, 'comments': 1}");
+    alone("201 {'id': 1}", "201 {'id': 2}", "200 {'requests': 2, 'comments': 2}");
+    String counted = "200 {'requests': 2, 'comments': 1}";
+
+    assertThat(harmOf("409", "201 {'id': 3}", counted)).isEmpty();
+    assertThat(harmOf("201 {'id': 4}", "201 {'id': 5}", counted)).contains(Kind.LOST_UPDATE);
+  }
+
+  @Test
   void later_answers_tell_a_write_that_is_done_twice_from_one_that_is_lost() {
     tests("POST /members", "GET /members");
     usually("204", "200 [{'id': ?}]");

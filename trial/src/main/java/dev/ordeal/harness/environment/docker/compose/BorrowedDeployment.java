@@ -16,6 +16,7 @@ import dev.ordeal.harness.environment.docker.cluster.NodeContainer;
 import dev.ordeal.harness.environment.docker.cluster.NodeLogs;
 import dev.ordeal.harness.environment.docker.cluster.NodeNetwork;
 import dev.ordeal.harness.environment.docker.cluster.Parallel;
+import dev.ordeal.harness.environment.egress.Destination;
 import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.target.CheckedTarget;
@@ -49,6 +50,7 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
   private final BorrowedContainers borrowed;
   private final List<CommandContainer> containers;
   private final Optional<CommandContainers> commands;
+  private final Optional<EgressGuard> guard;
 
   /** The output of the earlier containers of each name. */
   private final Map<String, String> replacedLogs = new HashMap<>();
@@ -74,6 +76,7 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
       BorrowedContainers borrowed,
       List<CommandContainer> containers,
       Optional<CommandContainers> commands,
+      Optional<EgressGuard> guard,
       RealCluster cluster) {
     super(
         target,
@@ -86,6 +89,7 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
             containers.stream().map(CommandContainer::id).toList()));
     this.containers = containers;
     this.commands = commands;
+    this.guard = guard;
     this.processes = processes;
     this.borrowed = borrowed;
     this.logsSince = borrowed.areOlder() ? Instant.now() : Instant.EPOCH;
@@ -176,13 +180,30 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
     return sender;
   }
 
-  private Optional<EgressGuard> guard() {
-    return commands.flatMap(CommandContainers::guard);
+  @Override
+  public List<Unhealthy> unhealthy() {
+    return containers.stream().flatMap(each -> each.unhealthy().stream()).toList();
+  }
+
+  /** The check of ordinary tests names the refusals itself, and only where they may matter. */
+  @Override
+  public List<String> warnings() {
+    return egress()
+        .filter(any -> commands.flatMap(CommandContainers::suite).isEmpty())
+        .map(Egress::refusals)
+        .filter(refused -> !refused.isEmpty())
+        .map(refused ->
+            "Ordeal has refused the connections from %s; to allow them, add %s"
+                .formatted(
+                    Destination.words(refused),
+                    Destination.shareOption(egress().orElseThrow().policy().shared(), refused)))
+        .stream()
+        .toList();
   }
 
   @Override
   public Optional<Egress> egress() {
-    return guard().map(EgressGuard::egress);
+    return guard.map(EgressGuard::egress);
   }
 
   @Override
@@ -324,7 +345,7 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
 
   @Override
   public Optional<String> failure() {
-    return borrowed.failure().or(() -> guard().flatMap(EgressGuard::failure));
+    return borrowed.failure().or(() -> guard.flatMap(EgressGuard::failure));
   }
 
   @Override
@@ -357,7 +378,7 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
   public void close() throws EnvironmentException {
     taps.ifPresent(DockerCallTaps::close);
     closers.forEach(Runnable::run);
-    guard().ifPresent(EgressGuard::close);
+    guard.ifPresent(EgressGuard::close);
     exits.close();
     cluster.close();
     try {

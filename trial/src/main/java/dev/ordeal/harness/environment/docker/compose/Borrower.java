@@ -54,6 +54,7 @@ import org.testcontainers.containers.ContainerState;
  *
  * @param hint appended to the error message if a container cannot be a node
  * @param commands empty unless test commands take the place of clients
+ * @param guard empty unless Ordeal has started the containers
  */
 public record Borrower(
     Engine engine,
@@ -61,7 +62,8 @@ public record Borrower(
     ClusterPlan plan,
     LaunchProgress progress,
     String hint,
-    Optional<CommandContainers> commands) {
+    Optional<CommandContainers> commands,
+    Optional<EgressGuard> guard) {
 
   private static final int CONNECT_MILLIS = 500;
   private static final int RETRY_MILLIS = 20;
@@ -337,6 +339,7 @@ public record Borrower(
         borrowed,
         all,
         commands,
+        guard,
         new RealCluster(
             target,
             nodes,

@@ -124,6 +124,16 @@ record CommandContainer(
         life == Containers.Life.RUNNING && isHealthy(state.getHealth()));
   }
 
+  Optional<Containers.Unhealthy> unhealthy() {
+    return present()
+        .map(InspectContainerResponse::getState)
+        .filter(state -> Boolean.TRUE.equals(state.getRunning()))
+        .map(InspectContainerResponse.ContainerState::getHealth)
+        .map(HealthState::getStatus)
+        .filter(List.of("starting", "unhealthy")::contains)
+        .map(status -> new Containers.Unhealthy(service, status.equals("starting")));
+  }
+
   private static boolean isHealthy(HealthState health) {
     return health != null
         && "healthy".equals(health.getStatus())

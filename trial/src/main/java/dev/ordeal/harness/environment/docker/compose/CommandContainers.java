@@ -40,7 +40,6 @@ final class CommandContainers implements AutoCloseable {
   private final Optional<TestSuite> suite;
   private final Map<String, String> nextImages;
   private final List<String> jobs;
-  private final Optional<EgressGuard> guard;
   private volatile Optional<ContainerReplacer> replacer = Optional.empty();
   private Optional<HostCommands> host = Optional.empty();
   private Optional<String> holder = Optional.empty();
@@ -50,13 +49,8 @@ final class CommandContainers implements AutoCloseable {
 
   private final ExecutorService workers = Parallel.workers();
 
-  CommandContainers(
-      OwnProject project,
-      HelperContainers helpers,
-      Optional<ServicesTarget> stack,
-      Optional<EgressGuard> guard)
+  CommandContainers(OwnProject project, HelperContainers helpers, Optional<ServicesTarget> stack)
       throws EnvironmentException {
-    this.guard = guard;
     this.suite = stack.flatMap(ServicesTarget::suite);
     this.nextImages = stack.map(ServicesTarget::nextImages).orElse(Map.of());
     this.jobs = stack.map(ServicesTarget::jobs).orElse(List.of());
@@ -171,10 +165,6 @@ final class CommandContainers implements AutoCloseable {
     return suite;
   }
 
-  Optional<EgressGuard> guard() {
-    return guard;
-  }
-
   Optional<HostCommands> host() {
     return host;
   }
@@ -260,7 +250,6 @@ final class CommandContainers implements AutoCloseable {
   @Override
   public void close() {
     workers.shutdownNow();
-    guard.ifPresent(EgressGuard::close);
     folders.close();
     holder.ifPresent(id -> DockerCleanup.attempt(id, () -> helpers.remove(id)));
     // The engine refuses this for a volume that one of the user's containers has too.

@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 
 /**
  * The output of {@code compose config}, in which includes, variables and relative paths are
- * resolved. It is kept as a tree, so that keys which Ordeal does not know reach Compose unchanged.
+ * resolved. It is kept as a tree, so that the keys which Ordeal does not change reach Compose as
+ * they are.
  */
 record ComposeConfig(ObjectNode root) {
   /** Compose 1 writes YAML 1.1, where {@code 1e3} and {@code 089} are texts without quotes. */

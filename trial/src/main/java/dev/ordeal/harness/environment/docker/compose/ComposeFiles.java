@@ -1,5 +1,7 @@
 package dev.ordeal.harness.environment.docker.compose;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,10 +10,12 @@ import dev.ordeal.harness.environment.ShutdownHook;
 import dev.ordeal.harness.environment.Threads;
 import dev.ordeal.harness.environment.docker.cluster.EngineEndpoint;
 import dev.ordeal.harness.file.ComposeLimits;
+import dev.ordeal.harness.file.EnvFile;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.installed.ProcessTree;
 import dev.ordeal.harness.stack.ComposeValues;
+import dev.ordeal.history.text.Limits;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
@@ -49,6 +53,17 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
   private static final List<List<String>> PROGRAMS =
       List.of(List.of("docker", "compose"), List.of("docker-compose"));
 
+  /** The files that Compose looks for, in its order. */
+  private static final List<String> USUAL_NAMES =
+      List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+
+  private static final List<String> OVERRIDES =
+      List.of(
+          "compose.override.yml",
+          "compose.override.yaml",
+          "docker-compose.override.yml",
+          "docker-compose.override.yaml");
+
   /** The one of the programs that works. Each start of Compose 1 takes half a second. */
   private static volatile Optional<List<String>> installed = Optional.empty();
 
@@ -74,6 +89,37 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
         words.stream().filter(ComposeFiles::isFile).map(Path::of).toList(),
         after(WITHOUT, words),
         after(WITH, words));
+  }
+
+  /** Returns the files that {@code docker compose up} reads in a folder, if it finds any. */
+  public static Optional<ComposeFiles> foundFrom(Path folder) throws IOException {
+    Path env = folder.resolve(".env");
+    Map<String, String> variables = new TreeMap<>();
+    if (Files.isRegularFile(env)) {
+      variables.putAll(EnvFile.parse(new String(Files.readAllBytes(env), UTF_8), System.getenv()));
+    }
+    variables.putAll(System.getenv());
+    String named = variables.getOrDefault("COMPOSE_FILE", "");
+    if (!named.isEmpty()) {
+      String separator = Pattern.quote(variables.getOrDefault("COMPOSE_PATH_SEPARATOR", ":"));
+      return Optional.of(
+          new ComposeFiles(Stream.of(named.split(separator)).map(folder::resolve).toList()));
+    }
+    Path parent = folder;
+    for (int left = folder.toAbsolutePath().normalize().getNameCount(); left >= 0; left--) {
+      Optional<Path> main = firstIn(parent, USUAL_NAMES);
+      if (main.isPresent()) {
+        return Optional.of(
+            new ComposeFiles(
+                Stream.concat(main.stream(), firstIn(parent, OVERRIDES).stream()).toList()));
+      }
+      parent = parent.resolve("..");
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Path> firstIn(Path folder, List<String> names) {
+    return names.stream().map(folder::resolve).filter(Files::isRegularFile).findFirst();
   }
 
   private static boolean isFile(String word) {
@@ -174,8 +220,8 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
     if (hasAllProfiles) {
       command.addAll(List.of("--profile", "*"));
     }
-    Value config = Yaml.parse(toString(), config(command, ""));
-    secrets.learnContents(config);
+    Value config = Yaml.parse(toString(), config(command, ""), Limits.LARGE_YAML_VALUES);
+    secrets.learnContents(config, files);
     return config;
   }
 
@@ -241,7 +287,8 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
     List<String> command = command("any");
     command.removeAll(List.of("--project-name", "any"));
     // Compose 1 prints no name, and a file cannot give it one.
-    Value name = Yaml.parse(toString(), config(command, "")).entries().get("name");
+    Value name =
+        Yaml.parse(toString(), config(command, ""), Limits.LARGE_YAML_VALUES).entries().get("name");
     return name != null
         ? name.scalar()
         : ComposeValues.text(
@@ -270,14 +317,10 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
   /** Names the override file that a plain {@code compose up} would read, unless it is given. */
   Optional<String> unreadOverride() {
     Path first = files.get(0);
-    if (!first.getFileName().toString().matches("(docker-)?compose\\.ya?ml")) {
+    if (!USUAL_NAMES.contains(first.getFileName().toString())) {
       return Optional.empty();
     }
-    return Stream.of("compose", "docker-compose")
-        .flatMap(name -> Stream.of(name + ".override.yml", name + ".override.yaml"))
-        .map(first::resolveSibling)
-        .filter(Files::isRegularFile)
-        .findFirst()
+    return firstIn(first.resolveSibling(""), OVERRIDES)
         .filter(found -> files.stream().noneMatch(given -> given.endsWith(found.getFileName())))
         .map(found ->
             "%s was not read, although 'docker compose up' reads it: give --compose %s,%s to include it"

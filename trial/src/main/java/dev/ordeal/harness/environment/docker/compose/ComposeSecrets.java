@@ -54,8 +54,24 @@ final class ComposeSecrets {
     }
   }
 
-  /** Learns the {@code secrets} in the output of {@code compose config}. */
-  void learnContents(Value config) {
+  /**
+   * Learns the {@code secrets} in the output of {@code compose config}, and all values of the files
+   * of variables. Those that name a service, an image or a file stay, since scenarios need them.
+   */
+  void learnContents(Value config, List<Path> files) {
+    List<String> names = new ArrayList<>();
+    field(config, "services")
+        .filter(Value::isMapping)
+        .forEach(all -> names.addAll(all.entries().keySet()));
+    definitions(config, "services")
+        .flatMap(each -> field(each, "image"))
+        .forEach(each -> names.add(each.scalar()));
+    files.forEach(file -> names.add(file.toAbsolutePath().normalize().toString()));
+    names.add(String.join(":", files.stream().map(Path::toString).toList()));
+    variables.stream()
+        .skip(1)
+        .forEach(read ->
+            Secrets.learnAll(read, value -> names.stream().anyMatch(name -> name.contains(value))));
     for (Value secret : definitions(config, "secrets").toList()) {
       field(secret, "file")
           .flatMap(name -> contents(folder.resolve(name.scalar().replace("$$", "$"))).stream())

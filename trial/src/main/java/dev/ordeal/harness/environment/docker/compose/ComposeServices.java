@@ -13,6 +13,8 @@ import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
 import dev.ordeal.harness.environment.docker.cluster.Engine;
 import dev.ordeal.harness.environment.docker.cluster.EngineEndpoint;
 import dev.ordeal.harness.environment.docker.cluster.Labels;
+import dev.ordeal.harness.environment.egress.Egress;
+import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.environment.egress.SharedHosts;
 import dev.ordeal.harness.stack.ComposeValues;
 import dev.ordeal.harness.stack.Stack;
@@ -187,24 +189,23 @@ public final class ComposeServices {
     if (file.isEmpty()) {
       List<ContainerState> containers = joined();
       refuseToEmptyTmpfs(engine, plan, containers);
-      return new Borrower(engine, target, plan, progress, hint, Optional.empty())
+      return new Borrower(engine, target, plan, progress, hint, Optional.empty(), Optional.empty())
           .borrow(containers, Optional.empty(), List.of());
     }
     OwnProject own = OwnProject.next(engine.client());
-
+    EgressPolicy policy =
+        stackCopy.map(launch -> launch.copies().egress()).orElseGet(EgressPolicy::new);
+    EgressGuard guard = new EgressGuard(own, new Egress(policy, System::nanoTime));
     Optional<CommandContainers> commands = Optional.empty();
     try {
       HelperContainers helpers =
           new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
       stackCopy.ifPresent(launch -> launch.copies().add(own, helpers));
       if (runsCommands) {
-        commands =
-            Optional.of(
-                new CommandContainers(
-                    own, helpers, stack, stackCopy.map(launch -> launch.guard(own))));
+        commands = Optional.of(new CommandContainers(own, helpers, stack));
       }
       List<String> notes =
-          start(file.get(), engine.endpoint().orElseThrow(), own, helpers, commands, progress);
+          start(engine.endpoint().orElseThrow(), own, helpers, commands, guard, progress);
       for (String job :
           stack.filter(any -> !onlyCreates()).map(ServicesTarget::jobs).orElse(List.of())) {
         own.awaitEnd(job, target.startLimit(), progress);
@@ -212,7 +213,7 @@ public final class ComposeServices {
           throw EnvironmentException.neverReady("the job " + job + " has failed");
         }
       }
-      return new Borrower(engine, target, plan, progress, hint, commands)
+      return new Borrower(engine, target, plan, progress, hint, commands, Optional.of(guard))
           .borrow(
               ProjectContainers.created(engine.client(), own.name(), services),
               Optional.of(own),
@@ -220,12 +221,17 @@ public final class ComposeServices {
     } catch (EnvironmentException | RuntimeException e) {
       own.logOutput();
       String failures = commands.isPresent() ? own.failures() : "";
+      guard.close();
       EnvironmentException why = DockerCleanup.afterFailedLaunch(e, own::remove);
       commands.ifPresent(CommandContainers::close);
       if (why.ofTrial().kind() == TrialException.Kind.REFUSED) {
         throw why;
       }
-      String words = why.getMessage() + failures + "; harness.log has the containers' output";
+      String words =
+          why.getMessage()
+              + failures
+              + guard.egress().advice().map("; "::concat).orElse("")
+              + "; harness.log has the containers' output";
       // Elsewhere, a cluster that is never ready counts as a failure of the system.
       throw why.ofTrial().kind() == TrialException.Kind.NEVER_READY
               && Judge.of(target) == Judge.TESTS
@@ -255,13 +261,14 @@ public final class ComposeServices {
 
   /** Starts the file apart from all that is the user's, and returns notes for the verdict. */
   private List<String> start(
-      ComposeFiles compose,
       EngineEndpoint engine,
       OwnProject own,
       HelperContainers helpers,
       Optional<CommandContainers> commands,
+      EgressGuard guard,
       LaunchProgress progress)
       throws EnvironmentException {
+    ComposeFiles compose = file.orElseThrow();
     ComposeConfig resolved = compose.resolved(own.name(), active);
     Stack written = Stack.of(resolved.root());
     Optional<TestSuite> suite = commands.flatMap(CommandContainers::suite);
@@ -287,13 +294,14 @@ public final class ComposeServices {
             Subnet.ofMachine(),
             Subnet.ofEngine(own.client()),
             name -> suite.isEmpty() && (services.isEmpty() || services.contains(name)));
-    SharedHosts hosts = shares.isPresent() ? hostsAmongShared(resolved) : SharedHosts.NONE;
+    SharedHosts hosts = hostsAmongShared(resolved);
     Sharing sharing = new Sharing(shared, hosts);
     DataCopies copies = new DataCopies(own, helpers, sharing, progress);
     InactiveServices inactive = new InactiveServices(isolation, () -> new Sharing(shared, hosts));
     ComposeConfig config = usesHost ? inactive.addedTo(resolved, compose) : resolved.copy();
     Set<String> volumes = config.volumeNames(own.name());
     shares.ifPresent(each -> each.replace(NetworkIsolation.replaced(resolved, own.name(), shared)));
+    shares.ifPresent(each -> each.leaveUnread(compose.unreadOverride()));
     try {
       isolate(config, isolation, sharing, copies);
     } catch (EnvironmentException e) {
@@ -305,10 +313,7 @@ public final class ComposeServices {
       config = resolved.copy();
       isolate(config, isolation, sharing, copies);
     }
-    Optional<EgressGuard> guard = commands.flatMap(CommandContainers::guard);
-    if (guard.isPresent()) {
-      guard.get().start(config, hosts, helpers);
-    }
+    guard.start(config, hosts, helpers);
     if (sharing.usesResources()) {
       shares.ifPresent(each -> each.allowOnlyOne(RealStack.Copies.SHARED));
     }
@@ -334,9 +339,6 @@ public final class ComposeServices {
       kept.get().fill(own, helpers);
     }
     compose.up(engine, own.name(), config, onlyCreates(), lines);
-    if (guard.isPresent()) {
-      guard.get().check();
-    }
     List<String> ofKept =
         kept.map(any -> "the trial began from the data of the search's first copy").stream()
             .toList();

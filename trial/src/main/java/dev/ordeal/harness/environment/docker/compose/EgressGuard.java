@@ -3,13 +3,17 @@ package dev.ordeal.harness.environment.docker.compose;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.docker.cluster.EngineError;
+import dev.ordeal.harness.environment.docker.cluster.Exec;
 import dev.ordeal.harness.environment.egress.Destination;
 import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.environment.egress.SharedHosts;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,19 +25,28 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees each connection that leaves the networks of one copy, by {@code egress.pl}. That runs from
- * before the copy's first container until after its last, and so also across their restarts.
+ * Refuses each connection that leaves the networks of one project, unless its host is shared. The
+ * packet rules of {@code egress.pl} exist from before the project's first container until after its
+ * last. They drop what the program does not let through, and so also hold if it dies.
  */
 final class EgressGuard implements AutoCloseable {
   /** Docker needs longer than this to give the address of one container to another. */
   private static final long ADDRESSES_NANOS = 200_000_000L;
 
+  private static final String PROGRAM = "ordeal-egress";
+  private static final String BRIDGE_NAME = "com.docker.network.bridge.name";
+
+  /** The label of a guard's container that says how the names of its bridges begin. */
+  static final String BRIDGES = "dev.ordeal.bridges";
+
   private enum Decision {
     PASS,
     PEEK,
-    WATCH,
     REFUSE
   }
+
+  /** A folder of the engine's machine that a reboot empties, as it removes the packet rules. */
+  static final String MARKERS = "/dev/shm";
 
   private final OwnProject project;
   private final Egress egress;
@@ -58,32 +71,128 @@ final class EgressGuard implements AutoCloseable {
     return egress;
   }
 
-  /** Names the bridges of an isolated configuration, and guards them before they exist. */
+  /**
+   * Closes the networks of an isolated configuration before they exist.
+   *
+   * @throws EnvironmentException if that is impossible, and the outside is not shared as a whole
+   */
   void start(ComposeConfig config, SharedHosts hosts, HelperContainers helpers)
       throws EnvironmentException {
+    EgressPolicy policy = egress.policy();
+    policy.share(hosts);
+    if (hosts.names().contains(SharedHosts.ALL)) {
+      policy.become(EgressPolicy.State.OPEN, "you have shared " + SharedHosts.ALL);
+      return;
+    }
     Optional<String> obstacle = obstacle(config);
-    Map<String, ObjectNode> networks = ComposeConfig.section(config.root(), "networks");
     if (obstacle.isPresent()) {
-      giveUp(obstacle.get());
-    } else if (egress.policy().state() != EgressPolicy.State.UNSEEN && !networks.isEmpty()) {
-      egress.policy().share(hosts);
-      extraHosts = ExtraHost.of(config);
-      int number = 0;
-      for (ObjectNode network : networks.values()) {
-        network
-            .withObjectProperty("driver_opts")
-            .put("com.docker.network.bridge.name", prefix + number++);
-      }
+      throw cannotClose(obstacle.get());
+    }
+    Collection<ObjectNode> networks = ComposeConfig.section(config.root(), "networks").values();
+    if (policy.state() == EgressPolicy.State.GUARDED && !networks.isEmpty()) {
       try {
-        program.start(
-            project.client(), helpers.guarding(project), this::hear, "ordeal-egress", prefix);
-        isGuarding = true;
-        egress.setAskAgain(() -> program.tell("ask"));
+        guard(config, networks, helpers);
       } catch (EnvironmentException e) {
-        giveUp(e.getMessage());
+        doWithout(e.getMessage());
       } catch (RuntimeException e) {
-        giveUp(EngineError.of(e));
+        doWithout(EngineError.of(e));
       }
+    }
+    if (policy.state() == EgressPolicy.State.INTERNAL) {
+      networks.forEach(network -> network.put("internal", true));
+    }
+  }
+
+  private void guard(
+      ComposeConfig config, Collection<ObjectNode> networks, HelperContainers helpers)
+      throws EnvironmentException {
+    extraHosts = ExtraHost.of(config);
+    boolean hasIpv6 = networks.stream().anyMatch(each -> each.path("enable_ipv6").asBoolean());
+    program.start(
+        project.client(),
+        helpers.guarding(project, prefix),
+        this::hear,
+        PROGRAM,
+        hasIpv6 ? "guard-ipv6" : "guard",
+        prefix);
+    if (!egress.policy().isGuardProven()) {
+      requireSightOfBridges();
+      egress.policy().proveGuard();
+    }
+    isGuarding = true;
+    egress.setAskAgain(() -> program.tell("ask"));
+    int number = 0;
+    for (ObjectNode network : networks) {
+      network.withObjectProperty("driver_opts").put(BRIDGE_NAME, prefix + number++);
+      // The engine may have IPv6 as its default.
+      network.put("enable_ipv6", network.path("enable_ipv6").asBoolean());
+    }
+    config.services().values().forEach(this::keepDownAfterReboot);
+  }
+
+  /** Some rootless engines have their bridges elsewhere than in the network "host". */
+  private void requireSightOfBridges() throws EnvironmentException {
+    String probe =
+        project
+            .client()
+            .createNetworkCmd()
+            .withName(project.name() + "-probe")
+            .withLabels(Map.of(ProjectContainers.PROJECT, project.name()))
+            .withOptions(Map.of(BRIDGE_NAME, prefix + "p"))
+            .exec()
+            .getId();
+    program.tell("count");
+    boolean sees = program.awaitAcknowledgement() && seesBridges;
+    project.client().removeNetworkCmd(probe).exec();
+    if (!sees) {
+      throw new EnvironmentException("the engine keeps its bridges out of a container's reach");
+    }
+  }
+
+  /** The engine cannot restart a container that mounts the guard's marker once that is gone. */
+  private void keepDownAfterReboot(ObjectNode service) {
+    if (!service.path("restart").asText("no").equals("no")
+        || service.path("deploy").has("restart_policy")) {
+      service
+          .withArrayProperty("volumes")
+          .addObject()
+          .put("type", "bind")
+          .put("source", MARKERS + "/ordeal-" + prefix)
+          .put("target", "/dev/.ordeal-guard")
+          .put("read_only", true)
+          .putObject("bind")
+          .put("create_host_path", false);
+    }
+  }
+
+  /** Internal networks need no helper, but cannot let a shared host through. */
+  private void doWithout(String why) throws EnvironmentException {
+    if (egress.policy().isGuardProven()) {
+      throw new EnvironmentException("cannot guard the way out of a further copy: " + why);
+    }
+    if (!egress.policy().shared().names().isEmpty()) {
+      throw cannotClose(
+          "the helper that lets only shared hosts through does not run (" + why + ")");
+    }
+    egress.policy().become(EgressPolicy.State.INTERNAL, why);
+  }
+
+  private static EnvironmentException cannotClose(String why) {
+    return EnvironmentException.refusal(
+        "Ordeal cannot close the way out of the stack, since %s: change that, or if the stack may call every host that it can reach, add %s to --share"
+            .formatted(why, SharedHosts.ALL));
+  }
+
+  /** Removes the packet rules and the marker of a guard, whose container may have stopped. */
+  static void removeRules(DockerClient client, Container guard) {
+    String bridges = guard.getLabels().get(BRIDGES);
+    // The rules of earlier releases ended with their program.
+    if (bridges != null) {
+      if (!"running".equals(guard.getState())) {
+        client.startContainerCmd(guard.getId()).exec();
+      }
+      new Exec(client)
+          .run(guard.getId(), Duration.ofSeconds(30), List.of(PROGRAM, "remove", bridges));
     }
   }
 
@@ -101,24 +210,7 @@ final class EgressGuard implements AutoCloseable {
         .findFirst();
   }
 
-  /** Checks that the bridges of the created copy are in the network that is guarded. */
-  void check() throws EnvironmentException {
-    if (isGuarding) {
-      program.tell("count");
-      if (!program.awaitAcknowledgement() || !seesBridges) {
-        isGuarding = false;
-        giveUp("the engine keeps its bridges out of a container's reach");
-      }
-    }
-  }
-
-  private void giveUp(String why) throws EnvironmentException {
-    if (!egress.policy().cannotSee(why)) {
-      throw new EnvironmentException("cannot guard the way out of a further copy: " + why);
-    }
-  }
-
-  /** Says so if the program has ended, since its rules have gone with it. */
+  /** Says so if the program has ended, since nothing then answers a connection. */
   Optional<String> failure() {
     return Optional.of("the helper that guards the way out has ended")
         .filter(any -> isGuarding && program.hasEnded());
@@ -141,20 +233,17 @@ final class EgressGuard implements AutoCloseable {
     if (!isShared && sharedNames > 0 && words[0].equals("new") && !to.isUdp()) {
       return Decision.PEEK;
     }
-    if ((isShared || isLater || egress.isOpen()) && !egress.reaches(to)) {
+    if (!isShared && !isLater) {
+      egress.refuse(to);
       return Decision.REFUSE;
     }
-    if (isShared) {
-      if (!isLater) {
-        egress.policy().countShared(to);
-      }
-      return Decision.PASS;
+    if (!egress.reaches(to)) {
+      return Decision.REFUSE;
     }
-    if (isLater) {
-      egress.sends(to);
-      return Decision.WATCH;
+    if (!isLater) {
+      egress.policy().countShared(to);
     }
-    return egress.connects(to) ? Decision.WATCH : Decision.REFUSE;
+    return Decision.PASS;
   }
 
   /** An address can have several names. The first data of HTTP and TLS says which one is meant. */

@@ -76,14 +76,20 @@ final class HelperContainers {
    * Starts an idle container in the engine's own network; returns its id. It belongs to a project
    * and not to the trial, since it must outlast the project's containers.
    */
-  String guarding(OwnProject project) {
+  String guarding(OwnProject project, String bridges) {
+    Mount markers =
+        new Mount().withType(MountType.BIND).withSource(EgressGuard.MARKERS).withTarget("/markers");
     return start(
         HostConfig.newHostConfig()
             .withNetworkMode("host")
+            .withMounts(List.of(markers))
+            .withSecurityOpts(List.of("label=disable"))
             .withCapAdd(Capability.NET_ADMIN, Capability.NET_RAW),
         "any",
         IDLE,
-        creation -> creation.withLabels(Map.of(OwnProject.GUARD, project.name())));
+        creation ->
+            creation.withLabels(
+                Map.of(OwnProject.GUARD, project.name(), EgressGuard.BRIDGES, bridges)));
   }
 
   /** Starts an idle container with an address of its own in a network; returns its id. */

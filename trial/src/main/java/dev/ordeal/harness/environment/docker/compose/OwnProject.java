@@ -91,9 +91,17 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     String label = ProjectContainers.PROJECT + "=" + name;
     List<String> left = new ArrayList<>();
     try {
-      removeContainers(ProjectContainers.PROJECT, left);
+      removeContainers(left);
       if (left.isEmpty()) {
-        removeContainers(GUARD, left);
+        for (Container guard : all.containers(Map.of(GUARD, name))) {
+          left.addAll(
+              DockerCleanup.attempt(
+                  "guard " + DockerCleanup.name(guard),
+                  () -> {
+                    EgressGuard.removeRules(client, guard);
+                    all.remove(guard);
+                  }));
+        }
       }
       for (InspectVolumeResponse each : all.volumesWith(label)) {
         left.addAll(DockerCleanup.attempt("volume " + each.getName(), () -> all.remove(each)));
@@ -115,9 +123,9 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     }
   }
 
-  private void removeContainers(String label, List<String> left) {
+  private void removeContainers(List<String> left) {
     DockerCleanup all = new DockerCleanup(client);
-    for (Container each : all.containers(Map.of(label, name))) {
+    for (Container each : all.containers(Map.of(ProjectContainers.PROJECT, name))) {
       left.addAll(
           DockerCleanup.attempt("container " + DockerCleanup.name(each), () -> all.remove(each)));
     }

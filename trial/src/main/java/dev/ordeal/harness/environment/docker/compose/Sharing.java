@@ -92,7 +92,7 @@ final class Sharing {
     for (String name : allowed) {
       if (!used.contains(name) && !hosts.names().contains(name)) {
         throw EnvironmentException.refusal(
-            "--share: the trial uses nothing called '%s'%s; a search also takes hosts, such as api.example.org"
+            "--share: the trial uses nothing called '%s'%s; it also takes hosts, such as api.example.org"
                 .formatted(name, offered.isEmpty() ? "" : ", only " + String.join(", ", offered)));
       }
     }

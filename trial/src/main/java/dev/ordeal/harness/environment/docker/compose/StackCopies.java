@@ -3,11 +3,11 @@ package dev.ordeal.harness.environment.docker.compose;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.environment.egress.Egress;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.stack.Stack;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,6 +36,7 @@ public abstract class StackCopies implements RealStack.Copies {
   private final EgressPolicy egress = new EgressPolicy();
   private Optional<String> obstacle = Optional.empty();
   private volatile List<String> replacedNetworks = List.of();
+  private volatile Optional<String> unreadOverride = Optional.empty();
   private Optional<HostPorts> ports = Optional.empty();
   private final List<Launched> launched = new CopyOnWriteArrayList<>();
   private final KeptData kept = new KeptData();
@@ -51,10 +52,6 @@ public abstract class StackCopies implements RealStack.Copies {
   public record Launch(StackCopies copies, boolean onlyCreates, boolean hasKeptData) {
     Optional<KeptData> keptData() {
       return Optional.of(copies.kept).filter(any -> hasKeptData);
-    }
-
-    EgressGuard guard(OwnProject project) {
-      return new EgressGuard(project, new Egress(copies.egress, System::nanoTime, !onlyCreates));
     }
   }
 
@@ -78,13 +75,25 @@ public abstract class StackCopies implements RealStack.Copies {
     replacedNetworks = networks;
   }
 
+  void leaveUnread(Optional<String> override) {
+    unreadOverride = override;
+  }
+
   @Override
   public List<String> hindrances() {
-    return replacedNetworks.stream()
+    List<String> all = new ArrayList<>();
+    unreadOverride.ifPresent(words -> all.add(words + "."));
+    replacedNetworks.stream()
         .map(
-            "Ordeal has replaced your external network %s by an empty one; if the stack needs a server there, add --share %1$s."
+            "Ordeal has replaced your external network %s by an empty one; if the stack needs a server there, add --share %1$s,all-hosts."
                 ::formatted)
-        .toList();
+        .forEach(all::add);
+    if (egress.state() == EgressPolicy.State.INTERNAL) {
+      all.add(
+          "Ordeal has made the stack's networks internal, since its guard does not run here (%s); if the stack needs the outside, add --share all-hosts."
+              .formatted(egress.why()));
+    }
+    return all;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker.compose;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.EnvironmentException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -21,13 +22,25 @@ record StackIsolation(
    * @throws EnvironmentException if it needs something of the user's that is not shared
    */
   MountIsolation apply(ComposeConfig config, Sharing sharing) throws EnvironmentException {
+    KnownKeys.require(config);
     new ServiceIsolation(config, project, sharing)
         .apply(hasClients, ofMachine.stream().map(Subnet::address).toList());
+    config.services().values().forEach(StackIsolation::boundLog);
     new NetworkIsolation(
             config, project, sharing, Stream.concat(ofEngine.stream(), ofMachine.stream()).toList())
         .apply();
     MountIsolation mounts = new MountIsolation(config, project, sharing);
     sharing.check();
     return mounts;
+  }
+
+  /** The engine's own logs have no bound, and could fill the user's disk. */
+  private static void boundLog(ObjectNode service) {
+    service
+        .putObject("logging")
+        .put("driver", "json-file")
+        .putObject("options")
+        .put("max-size", "100m")
+        .put("max-file", "2");
   }
 }

@@ -1,22 +1,25 @@
 #!/usr/bin/perl
-# Reports each TCP or UDP connection that leaves the bridges whose names begin with its argument, and refuses
-# those that the harness chooses. It runs in the network of the Docker engine, where those bridges are.
+# Reports each TCP or UDP connection that leaves the bridges whose names begin with PREFIX, and refuses those
+# that the harness chooses. It runs in the network of the Docker engine, where those bridges are.
 #
-# Its rules match only packets from those bridges. They are in tables that belong to this process, which the
-# kernel removes when it ends. The rules are written as netlink messages, since the program iptables cannot
-# make such a table, and the program nft needs a module for queues that some kernels lack.
+#   egress.pl guard|guard-ipv6 PREFIX   adds the rules and a marker in /markers, and reports
+#   egress.pl remove PREFIX             removes both
+#
+# Its rules match only packets from those bridges. They outlast this process, and then drop all that would
+# leave. They are written as netlink messages, since the program nft cannot use the queue of iptables, and
+# some kernels have only that one.
 #
 # It prints:
 #   ready
 #   new|first|later FROM TO PORT tcp|udp local|remote DATA NAME...
 #                   a packet waits for a decision. "new" begins a connection, "first" has the first data after
-#                   "peek", and "later" has data after "watch". "local" is an address of the engine's machine.
+#                   "peek", and "later" has data after "ask". "local" is an address of the engine's machine.
 #                   DATA is hexadecimal, and only "first" has any. Name servers have given TO for each NAME.
 #   bridges COUNT
 #   synced
 #
 # It reads:
-#   pass | peek | watch | refuse
+#   pass | peek | refuse
 #   ask             reports the next data of each connection that has passed as "later"
 #   count           prints how many of the bridges exist, and then "synced"
 use strict;
@@ -28,8 +31,8 @@ use Socket qw(:DEFAULT MSG_DONTWAIT inet_ntop pack_sockaddr_in6);
 my ($AF_NETLINK, $AF_PACKET, $NETLINK_NETFILTER, $SO_ATTACH_FILTER, $SO_RCVBUFFORCE) = (16, 17, 12, 26, 33);
 my ($REQUEST, $ACKNOWLEDGE, $CREATE, $APPEND, $NESTED) = (1, 4, 0x400, 0x800, 0x8000);
 my ($PACKET, $VERDICT, $CONFIG) = map { 3 << 8 | $_ } 0, 1, 2;
-my ($NEW_TABLE, $NEW_CHAIN, $NEW_RULE) = map { 10 << 8 | $_ } 0, 3, 6;
-my ($BATCH_BEGIN, $BATCH_END, $TABLES, $OWNED) = (16, 17, 10, 2);
+my ($NEW_TABLE, $DELETE_TABLE, $NEW_CHAIN, $NEW_RULE) = map { 10 << 8 | $_ } 0, 2, 3, 6;
+my ($BATCH_BEGIN, $BATCH_END, $TABLES) = (16, 17, 10);
 my ($PACKET_HEADER, $VERDICT_HEADER, $MARK, $PAYLOAD) = (1, 2, 3, 10);
 my ($META_MARK, $META_INPUT_NAME, $META_PROTOCOL, $CT_DIRECTION) = (3, 6, 16, 1);
 my ($ACCEPT, $REPEAT) = (1, 4);
@@ -42,7 +45,8 @@ my $DNS_PORT     = 53;
 my $PEEKED_BYTES = 4096;
 my $MOST_NAMES   = 8;
 
-my ($prefix) = @ARGV;
+my ($task, $prefix) = @ARGV;
+my ($table, $marker) = ("ordeal-$prefix\0", "/markers/ordeal-$prefix");
 my ($input, $is_alone) = ('', 0);
 my %decisions;    # by the protocol, addresses and ports of a connection
 my %names;        # by address, the latest first
@@ -77,7 +81,22 @@ sub ask_kernel {
     return !$!;
 }
 
-my ($queue, $rules) = (open_netlink(), open_netlink());
+# Each batch gets a socket of its own, on which no answer of an earlier one waits.
+sub change_tables {
+    return ask_kernel(open_netlink(), message($BATCH_BEGIN, 0, 0, $TABLES), @_, message($BATCH_END, 0, 0, $TABLES));
+}
+
+# A guard that could not start has added nothing, and may not be able to ask the kernel.
+if ($task eq 'remove') {
+    exit unless -d $marker;
+    for my $family (AF_INET, AF_INET6) {
+        change_tables(message($DELETE_TABLE, $ACKNOWLEDGE, $family, 0, 1 => $table));
+    }
+    rmdir $marker or die "cannot remove the guard's marker: $!\n";
+    exit;
+}
+
+my $queue = open_netlink();
 my $number;
 
 # Other copies and other programs have queues in this network too.
@@ -114,30 +133,32 @@ sub has_tcp_flag {
 #   meta mark REFUSED reject with icmp port-unreachable
 #   tcp flags & (syn | psh) != 0 ct direction original fib daddr oifname != PREFIX* queue
 #   meta l4proto udp ct direction original fib daddr oifname != PREFIX* queue
-sub add_rules {
-    my ($family, $port_unreachable) = @_;
-    my ($table, $chain) = ("ordeal-$prefix\0", "egress\0");
+sub try_rules {
+    my ($family, $port_unreachable, @to_queue) = @_;
+    my $chain      = "egress\0";
     my @is_tcp     = has('meta', $META_PROTOCOL, chr $TCP);
     my @is_udp     = has('meta', $META_PROTOCOL, chr $UDP);
     my @is_refused = has('meta', $META_MARK, pack('L', $REFUSED));
     my @leaves     = (has('ct', $CT_DIRECTION, "\0"), load_output_device(), compare('!=', $prefix));
-    my @to_queue   = expression('target', 1 => "NFQUEUE\0", 2 => pack('N', 0), 3 => pack('S x6', $number));
     my @all = (
         [@is_refused, @is_tcp, expression('reject', 1 => pack('N', 1))],
         [@is_refused, expression('reject', 1 => pack('N', 0), 2 => chr $port_unreachable)],
         [@is_tcp, has_tcp_flag($SYN | $PSH), @leaves, @to_queue],
         [@is_udp, @leaves, @to_queue]);
-    return ask_kernel($rules,
-        message($BATCH_BEGIN, 0, 0, $TABLES),
-        message($NEW_TABLE, $CREATE, $family, 0, 1 => $table, 2 => pack('N', $OWNED)),
+    return change_tables(
+        message($NEW_TABLE, $CREATE, $family, 0, 1 => $table),
         message($NEW_CHAIN, $CREATE, $family, 0,
             1 => $table, 3 => $chain, 4 => [1 => pack('N', 0), 2 => pack('l>', $PRIORITY)], 7 => "filter\0"),
         (map {
             message($NEW_RULE, $CREATE | $APPEND | ($_ == $all[-1] ? $ACKNOWLEDGE : 0), $family, 0,
                 1 => $table, 2 => $chain, 4 => [has('meta', $META_INPUT_NAME, $prefix), @$_])
-        } @all),
-        message($BATCH_END, 0, 0, $TABLES))
-        || die "the kernel refuses the packet rules, which need nftables and Linux 5.13: $!\n";
+        } @all));
+}
+
+sub add_rules {
+    try_rules(@_, expression('queue', 1 => pack('n', $number)))
+        || try_rules(@_, expression('target', 1 => "NFQUEUE\0", 2 => pack('N', 0), 3 => pack('S x6', $number)))
+        || die "the kernel refuses the packet rules, which need nftables and packet queues: $!\n";
 }
 
 # Docker asks name servers from the engine's network, so their answers never pass a bridge. The filter takes
@@ -267,8 +288,9 @@ sub read_packet {
 $| = 1;
 $SIG{PIPE} = 'IGNORE';
 open_queue();
+mkdir $marker or die "cannot create the guard's marker: $!\n";
 add_rules(AF_INET, 3);
-add_rules(AF_INET6, 4) if -e '/proc/net/if_inet6';
+add_rules(AF_INET6, 4) if $task eq 'guard-ipv6';
 print "ready\n";
 while (1) {
     my @readable = IO::Select->new($is_alone ? () : \*STDIN, $queue, @name_servers)->can_read;
