@@ -11,7 +11,7 @@ final class VariableSecrets {
   /** A shorter value is more likely a setting, unless its name calls it a secret. */
   private static final int LONG = 10;
 
-  /** These are no secret to anybody, and logs have them for other reasons. */
+  /** Masking these well-known defaults would hide ordinary words of a log. */
   private static final Set<String> WELL_KNOWN =
       Set.of(
           "password",

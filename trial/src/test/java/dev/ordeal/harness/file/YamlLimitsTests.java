@@ -59,7 +59,7 @@ class YamlLimitsTests {
     Path file = Files.writeString(folder.resolve("compose.yml"), text);
 
     assertThatThrownBy(() -> new ComposeFiles(List.of(file)).services())
-        .hasMessageContainingAll("big.yml:", "50000 values");
+        .hasMessageContainingAll("big.yml:", "500000 values");
   }
 
   @Test

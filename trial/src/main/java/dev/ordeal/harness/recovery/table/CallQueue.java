@@ -327,7 +327,7 @@ final class CallQueue {
     }
   }
 
-  /** A table that begins again may learn what it could not. Returns the note that this outdates. */
+  /** Forgets a failure to learn the calls, so that a copy tries again. Returns its note. */
   Optional<String> beginAgain() {
     Optional<String> outdated = whyUnlearned;
     if (outdated.isPresent()) {

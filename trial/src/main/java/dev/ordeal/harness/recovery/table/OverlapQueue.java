@@ -121,7 +121,7 @@ final class OverlapQueue {
     }
   }
 
-  /** A table that begins again may learn what it could not. Returns the note that this outdates. */
+  /** Forgets a failure to learn the calls, so that a copy tries again. Returns its note. */
   Optional<String> beginAgain() {
     Optional<String> outdated = whyUnlearned;
     map = map.filter(any -> outdated.isEmpty());
