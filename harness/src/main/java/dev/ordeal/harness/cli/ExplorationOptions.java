@@ -31,7 +31,7 @@ final class ExplorationOptions {
       names = "--compose",
       paramLabel = "FILE",
       description =
-          "Compose file of the system (default on Docker: the files that 'docker compose up' reads). With --target, the file supplies the servers, and the target supplies the clients.")
+          "Compose file (default on Docker: those of 'docker compose up'). With --target, it supplies only the servers.")
   private String compose;
 
   @Option(

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = {
       "Show the run store in a browser: list, search and compare runs, see trends of nightly runs.",
-      "The server listens only on 127.0.0.1, needs the token that it prints, and never changes the run store."
+      "The server listens only on 127.0.0.1 and never changes the run store."
     },
     footer = {"", "Stop it with Ctrl-C."})
 final class ServeCommand implements Callable<Integer> {

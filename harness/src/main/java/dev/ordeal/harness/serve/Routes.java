@@ -38,21 +38,22 @@ final class Routes implements HttpHandler {
 
   private final Path root;
   private final HostCheck hostCheck;
-  private final TokenCheck tokenCheck;
   private final RunStore store;
   private final RunIndex index;
 
-  Routes(Path root, HostCheck hostCheck, TokenCheck tokenCheck) {
+  Routes(Path root, HostCheck hostCheck) {
     this.root = root;
     this.hostCheck = hostCheck;
-    this.tokenCheck = tokenCheck;
     store = new RunStore(root);
     index = new RunIndex(root);
   }
 
   @Override
   public void handle(HttpExchange exchange) throws IOException {
-    Optional<Response> refusal = hostCheck.refusal(exchange).or(() -> tokenCheck.refusal(exchange));
+    Optional<Response> refusal = hostCheck.refusal(exchange);
+    if (refusal.isEmpty()) {
+      refusal = OwnerCheck.refusal(exchange);
+    }
     Response answer = refusal.isPresent() ? refusal.get() : answer(exchange);
     try {
       answer.send(exchange);

@@ -12,7 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** An HTTP server that shows a run store to the holders of its address, on this machine only. */
+/** An HTTP server that shows a run store to this machine only. */
 public final class RunStoreServer implements AutoCloseable {
 
   /** Enough for a few browsers with six connections each, and for long downloads. */
@@ -26,10 +26,8 @@ public final class RunStoreServer implements AutoCloseable {
 
   private final HttpServer server;
   private final ThreadPoolExecutor threads;
-  private final TokenCheck token;
 
-  private RunStoreServer(HttpServer server, ThreadPoolExecutor threads, TokenCheck token) {
-    this.token = token;
+  private RunStoreServer(HttpServer server, ThreadPoolExecutor threads) {
     this.server = server;
     this.threads = threads;
   }
@@ -72,17 +70,15 @@ public final class RunStoreServer implements AutoCloseable {
             new LinkedBlockingQueue<>(),
             Threads.daemons("ordeal-serve"));
     threads.allowCoreThreadTimeOut(true);
-    int bound = server.getAddress().getPort();
-    TokenCheck token = new TokenCheck(bound);
-    server.createContext("/", new Routes(root, new HostCheck(bound), token));
+    server.createContext("/", new Routes(root, new HostCheck(server.getAddress().getPort())));
     server.setExecutor(threads);
     server.start();
-    return new RunStoreServer(server, threads, token);
+    return new RunStoreServer(server, threads);
   }
 
-  /** Returns the address of the list of runs, with the token that any page needs. */
+  /** Returns the address of the list of runs. */
   public URI address() {
-    return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/?" + token.query());
+    return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
   }
 
   @Override

@@ -11,7 +11,6 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,11 +33,9 @@ import picocli.CommandLine;
 @Tag("commands")
 class ServeCommandTests {
   private static final Pattern LINE =
-      Pattern.compile("serving .* on (http://127\\.0\\.0\\.1:\\d+/\\?token=\\S+) until Ctrl-C");
+      Pattern.compile("serving .* on (http://127\\.0\\.0\\.1:\\d+/) until Ctrl-C");
 
   @TempDir private Path directory;
-  private final HttpClient client =
-      HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
 
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "signals need Linux")
@@ -94,7 +91,6 @@ class ServeCommandTests {
     run("experiment", experiment.toString(), "--seed", "1");
     try (RunStoreServer serving = RunStoreServer.start(store(), 0)) {
       URI home = serving.address();
-      page(home);
       JsonNode runs =
           new JsonMapper().readTree(page(home.resolve("api/runs?sort=started&order=up")));
       assertThat(runs.path("runs")).hasSize(4);
@@ -126,7 +122,6 @@ class ServeCommandTests {
   /** In an origin of its own a report draws as it does from the disk, and its links lead on. */
   private void reportDraws(URI home, String run) throws Exception {
     try (HeadlessBrowser chrome = HeadlessBrowser.open(directory, 1200, 900)) {
-      chrome.open(home, "document.querySelector('footer')");
       chrome.open(
           home.resolve("store/" + run + "/report.html"),
           "document.documentElement.dataset.operations");
@@ -165,9 +160,10 @@ class ServeCommandTests {
     assertThat(commandLine.execute(all.toArray(String[]::new))).as(out.toString()).isZero();
   }
 
-  private String page(URI address) throws Exception {
+  private static String page(URI address) throws Exception {
     HttpResponse<String> page =
-        client.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
+        HttpClient.newHttpClient()
+            .send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
     assertThat(page.statusCode()).as("%s", address).isEqualTo(200);
     return page.body();
   }

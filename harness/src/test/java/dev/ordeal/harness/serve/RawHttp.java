@@ -31,19 +31,8 @@ record RawHttp(int status, Map<String, String> headers, String body) {
     return method + " " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
   }
 
-  /**
-   * Sends this text, with a cookie if the server's address has a token, and reads until the server
-   * closes the connection.
-   */
-  static RawHttp send(URI server, String text) throws IOException {
-    String request =
-        server.getQuery() == null
-            ? text
-            : text.replaceFirst(
-                "\r\n",
-                "\r\nCookie: "
-                    + server.getQuery().replace("token", "ordeal-" + server.getPort())
-                    + "\r\n");
+  /** Sends exactly this text and reads until the server closes the connection. */
+  static RawHttp send(URI server, String request) throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     try (Socket socket =
         new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), server.getPort())) {

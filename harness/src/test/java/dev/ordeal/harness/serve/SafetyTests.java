@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends malicious requests over a plain socket. */
@@ -345,13 +348,31 @@ class SafetyTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/", "/api/runs", "/store/a/latest/trial.json", "/metrics/../api/runs"})
-  void shows_nothing_without_the_token_of_its_address(String path) throws IOException {
-    URI stranger = home.resolve("/");
+  @CsvSource({
+    "/, 403",
+    "/store/a/latest/trial.json, 403",
+    "/metrics/../api/runs, 403",
+    "/metrics, 200"
+  })
+  void another_user_gets_only_the_metrics(String path, int status) throws Exception {
+    Needs.that(
+        Prerequisite.ROOT,
+        System.getProperty("user.name").equals("root"),
+        "this user may not become another");
+    String ask = "exec 3<>/dev/tcp/127.0.0.1/$0; printf %s \"$1\" >&3; head -n 1 <&3";
+    Process stranger =
+        new ProcessBuilder(
+                "setpriv",
+                "--reuid=65534",
+                "bash",
+                "-c",
+                ask,
+                Integer.toString(home.getPort()),
+                RawHttp.request("GET", path, "localhost:" + home.getPort()))
+            .start();
 
-    assertThat(RawHttp.get(stranger, path).status()).isEqualTo(403);
-    assertThat(RawHttp.get(stranger, path + "?token=").status()).isEqualTo(403);
-    assertThat(RawHttp.get(home.resolve("/?token=guess"), path).status()).isEqualTo(403);
-    assertThat(RawHttp.get(stranger, "/api/runs?" + home.getQuery()).status()).isEqualTo(200);
+    assertThat(stranger.getInputStream())
+        .asString(StandardCharsets.UTF_8)
+        .startsWith("HTTP/1.1 " + status);
   }
 }

@@ -33,7 +33,6 @@ class ServeBrowserTests {
     try (RunStoreServer serving = RunStoreServer.start(sample.store().root(), 0);
         HeadlessBrowser chrome = HeadlessBrowser.open(directory, 1600, 1000)) {
       URI home = serving.address();
-      chrome.open(home, "document.querySelector('footer')");
       Map<String, String> pages = new LinkedHashMap<>();
       pages.put("list", "");
       pages.put("last", "?page=2");

@@ -1,7 +1,6 @@
 package dev.ordeal.compatibility;
 
 import java.io.IOException;
-import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,10 +16,7 @@ final class HttpProbe {
       Pattern.compile("(\\w+) (\\S+)((?: [A-Z][\\w-]+:\\S+)*) ?(.*?) -> (\\d+) ?(.*)");
 
   private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .cookieHandler(new CookieManager())
-          .build();
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final URI server;
 
   HttpProbe(URI server) {

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Holds the routes of {@code ordeal serve}. */
 class ServeTests {
   @Test
-  void the_routes_of_the_release_answer(@TempDir Path store)
-      throws IOException, InterruptedException {
+  void the_routes_of_the_release_answer(@TempDir Path store) throws IOException {
     OrdealAccess.run(
         "test",
         "--on=sim",
@@ -28,7 +27,6 @@ class ServeTests {
     Files.delete(run.resolve("report.html"));
     try (RunStoreServer server = RunStoreServer.start(store, 0)) {
       HttpProbe probe = new HttpProbe(server.address());
-      probe.send("GET /?" + server.address().getQuery() + " -> 200");
       Release.tryEach(
           "serve-routes.txt",
           line -> probe.send(line.replace("TIME", run.getFileName().toString())));
