@@ -67,7 +67,7 @@ record Regressions(Path file, Path lock, Registry registry, NightFile night, Pat
       return List.of();
     }
     Fields fields =
-        Yaml.read(file, Limits.LARGE_YAML_VALUES)
+        Yaml.read(file, Limits.REGRESSION_VALUES)
             .document(StoredFormat.NIGHT, List.of("regressions"));
     Value entries = fields.required("regressions");
     List<Regression> regressions = new ArrayList<>();

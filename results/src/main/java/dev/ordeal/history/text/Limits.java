@@ -33,11 +33,11 @@ public final class Limits {
   /** The keys and values of a YAML file, with its aliases written out. */
   public static final int YAML_VALUES = 50_000;
 
-  /**
-   * The same for a Compose file, whose services may all share one long environment, and for a file
-   * of regressions, which Ordeal itself may fill up to {@link #YAML_BYTES}.
-   */
-  public static final int LARGE_YAML_VALUES = 500_000;
+  /** The same for a file of regressions, which Ordeal itself may fill up to {@link #YAML_BYTES}. */
+  public static final int REGRESSION_VALUES = 500_000;
+
+  /** The same for a Compose file, whose services may all share one long environment. */
+  public static final int COMPOSE_VALUES = 500_000;
 
   /** The size of a scenario. */
   public static final int SCENARIO_BYTES = 16 << 20;

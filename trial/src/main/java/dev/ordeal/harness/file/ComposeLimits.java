@@ -42,7 +42,7 @@ public final class ComposeLimits {
           Yaml.parse(
               file.toString(),
               TextFile.readWhole(file, Limits.YAML_BYTES).replace('\t', ' '),
-              Limits.LARGE_YAML_VALUES);
+              Limits.COMPOSE_VALUES);
       Stream<Value> included =
           field(root, "include")
               .flatMap(each -> Stream.concat(Stream.of(each), field(each, "path")));

@@ -220,7 +220,7 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
     if (hasAllProfiles) {
       command.addAll(List.of("--profile", "*"));
     }
-    Value config = Yaml.parse(toString(), config(command, ""), Limits.LARGE_YAML_VALUES);
+    Value config = Yaml.parse(toString(), config(command, ""), Limits.COMPOSE_VALUES);
     secrets.learnContents(config, files);
     return config;
   }
@@ -288,7 +288,7 @@ public record ComposeFiles(List<Path> files, List<String> leftOut, List<String> 
     command.removeAll(List.of("--project-name", "any"));
     // Compose 1 prints no name, and a file cannot give it one.
     Value name =
-        Yaml.parse(toString(), config(command, ""), Limits.LARGE_YAML_VALUES).entries().get("name");
+        Yaml.parse(toString(), config(command, ""), Limits.COMPOSE_VALUES).entries().get("name");
     return name != null
         ? name.scalar()
         : ComposeValues.text(
