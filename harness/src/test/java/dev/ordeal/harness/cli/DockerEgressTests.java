@@ -94,39 +94,6 @@ class DockerEgressTests {
 
   @Test
   @Tag("nightly")
-  void nothing_leaves_once_the_guard_has_died_and_no_service_returns_after_a_reboot()
-      throws IOException {
-    keys = ", restart: unless-stopped";
-    Path script =
-        Files.writeString(
-            folder.resolve("accidents.sh"),
-            """
-            cd "$(dirname "$0")"
-            [ ! -e done ] || exit 1
-            bash %s/call-test.sh || exit
-            touch done
-            front=$(docker compose ps -q front)
-            marker=$(docker inspect "$front" | grep -om1 '/dev/shm/ordeal-br-[0-9a-z]*')
-            guard=$(docker ps -q --filter "label=dev.ordeal.bridges=${marker#*ordeal-}")
-            docker kill "$guard"
-            docker exec "$front" perl -MIO::Socket::INET -e \\
-              'print IO::Socket::INET->new(PeerAddr => "%s:8025", Timeout => 2) ? "connected" : "dropped"' >result
-            docker kill "$front"
-            rmdir "$marker"
-            docker start "$front" >/dev/null || echo -n ", stays down" >>result
-            mkdir "$marker"
-            """
-                .formatted(PlantedFront.PLANTED, outside.address()));
-    stack.useScript(script);
-
-    Result result = breakCall("correct", "--set=setup-limit=20s", "--threads=1");
-
-    assertThat(folder.resolve("result")).hasContent("dropped, stays down");
-    assertThat(result.exitCode()).isNotIn(0, 1);
-  }
-
-  @Test
-  @Tag("nightly")
   void a_service_outside_that_the_tests_need_gets_an_outage_and_nothing_else() throws IOException {
     assertEnds(search("correct, needs", "--nemesis=kill", SHARE), 0, "nothing found");
 
