@@ -195,7 +195,8 @@ class KubernetesInputTests {
   }
 
   @Test
-  void a_disk_that_outlives_its_copy_is_named_and_a_cron_job_can_be_the_tests() throws IOException {
+  void a_disk_that_would_be_retained_goes_with_its_copy_and_a_cron_job_can_be_the_tests()
+      throws IOException {
     useEdited(
         "",
         shell("helm template %s --show-only templates/hooks.yaml".formatted(CHART))
@@ -208,8 +209,24 @@ class KubernetesInputTests {
 
     Result result = chart.explore("", "--services=front", "--nemesis=evict");
 
-    assertEnds(
-        result, 0, "a new pod of CronJob smoke judges", "their reclaim policy is Retain", "pvc-");
+    assertEnds(result, 0, "a new pod of CronJob smoke judges");
+    assertThat(result.out()).doesNotContain("Retain");
+    assertThat(
+            shell(
+                KUBECTL
+                    + "get pv --sort-by=.metadata.creationTimestamp -o 'jsonpath={.items[-1].spec.persistentVolumeReclaimPolicy}'"))
+        .isEqualTo("Delete");
+  }
+
+  @Test
+  void a_disk_that_ordeal_may_not_let_go_ends_the_search_after_one_copy() throws IOException {
+    shell(KUBECTL + "create clusterrole volumes --verb get --resource persistentvolumes");
+    shell(KUBECTL + "create clusterrolebinding user-volumes --clusterrole volumes --user user");
+    try {
+      assertEnds(chart.explore(""), 254, "whose reclaim policy is Delete", "pvc-");
+    } finally {
+      shell(KUBECTL + "delete clusterrolebinding/user-volumes clusterrole/volumes");
+    }
   }
 
   private static String copyOf(String name, String harness) throws IOException {

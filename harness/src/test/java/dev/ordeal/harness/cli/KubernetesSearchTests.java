@@ -40,19 +40,11 @@ class KubernetesSearchTests {
     assertThat(search("", "front", "kill-container,evict,roll-out"))
         .contains(
             "nothing found",
-            "cannot see what leaves the stack",
-            "Ordeal repeats 1 request of the tests (only reads)");
+            "closed the way out of the stack by a NetworkPolicy",
+            "Ordeal repeats 2 requests of the tests (1 write)");
     assertThat(chart.cell("front", "kill").state()).isEqualTo(RecoveryCell.State.RECOVERED);
     assertThat(shell("grep -rh 'the key is' " + folder)).contains("the key is [masked]");
     assertThat(shell("grep -rlE 'value-of-the-key|header-value' " + folder)).isEmpty();
-  }
-
-  @Test
-  void writes_are_repeated_only_if_the_setting_asks_for_it() throws IOException {
-    Result result =
-        chart.explore("", "--services=store", "--nemesis=evict", "--set=traffic=requests");
-
-    assertEnds(result, 0, "Ordeal repeats 2 requests of the tests (1 write)");
   }
 
   @Test
@@ -84,10 +76,11 @@ class KubernetesSearchTests {
 
   @Test
   void data_in_an_empty_dir_goes_with_an_evicted_pod_but_outlasts_a_kill() throws IOException {
-    assertThat(search("claim: false", "store", "kill-container,evict"))
-        .contains(
-            "earlier data is gone after a pod of store is evicted",
-            "volumes[data].emptyDir goes with its pod");
+    assertEnds(
+        chart.explore("claim: false", "--services=store", "--nemesis=kill-container,evict"),
+        1,
+        "earlier data is gone after a pod of store is evicted",
+        "volumes[data].emptyDir goes with its pod");
     assertThat(chart.cell("store", "kill").text()).matches("\\d+ s");
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment;
 
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.egress.SharedHosts;
 
 /** Explains in one line why an environment cannot do something, and how to fix it. */
 public final class EnvironmentException extends Exception {
@@ -16,6 +17,13 @@ public final class EnvironmentException extends Exception {
   /** The same without a cause. */
   public static EnvironmentException refusal(String message) {
     return refusal(message, null);
+  }
+
+  /** Returns the refusal of a stack whose way out would stay open. */
+  public static EnvironmentException openWayOut(String why) {
+    return refusal(
+        "Ordeal cannot close the way out of the stack, since %s: change that, or if the stack may call every host that it can reach, add %s to --share"
+            .formatted(why, SharedHosts.ALL));
   }
 
   /** Returns an exception for a system that does not start, although the environment works. */

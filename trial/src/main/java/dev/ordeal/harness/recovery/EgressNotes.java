@@ -22,8 +22,8 @@ public record EgressNotes(EgressPolicy policy) {
               + (refused.isEmpty()
                   ? ""
                   : ". Ordeal refuses the connections from " + Destination.words(refused));
-      case INTERNAL ->
-          "the way out of the stack is closed by internal networks, so Ordeal cannot name what it refuses: "
+      case CLOSED ->
+          "Ordeal cannot name what it refuses: it has closed the way out of the stack by "
               + policy.why();
       case OPEN ->
           "Ordeal cannot see what leaves the stack, since "

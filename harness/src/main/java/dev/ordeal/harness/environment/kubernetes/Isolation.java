@@ -210,6 +210,7 @@ record Isolation(
         notes,
         each -> each.is("CronJob") && each.phase() != Manifest.Phase.NEVER,
         "the copies suspend the schedule of %s");
+    note(notes, this::opensWayOut, "Ordeal's own egress rules replace those of %s");
     note(notes, Isolation::isPublished, "the copies do not publish %s outside the cluster");
     note(
         notes,
@@ -229,6 +230,17 @@ record Isolation(
     }
   }
 
+  boolean sharesAllHosts() {
+    return shared.contains(SharedHosts.ALL);
+  }
+
+  /** Policies add up, so a rule of the user's would allow what {@link EgressRules} do not. */
+  private boolean opensWayOut(Manifest manifest) {
+    return manifest.is("NetworkPolicy")
+        && !manifest.json().at("/spec/egress").isEmpty()
+        && !sharesAllHosts();
+  }
+
   private static boolean isPublished(Manifest manifest) {
     JsonNode spec = manifest.json().path("spec");
     return manifest.is("Service")
@@ -246,6 +258,9 @@ record Isolation(
     if (isPublished(own)) {
       own.json().withObjectProperty("spec").remove(PUBLISHING_FIELDS);
       own.json().at("/spec/ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
+    }
+    if (opensWayOut(own)) {
+      own.json().withObjectProperty("spec").remove("egress");
     }
     if (own.is("CronJob")) {
       own.json().withObjectProperty("spec").put("suspend", true);

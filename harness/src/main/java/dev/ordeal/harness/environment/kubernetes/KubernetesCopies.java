@@ -10,7 +10,6 @@ import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.environment.egress.EgressPolicy;
 import dev.ordeal.harness.environment.egress.SharedHosts;
 import dev.ordeal.harness.environment.local.HostProcess;
-import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import java.io.IOException;
@@ -20,7 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The copies of a stack in the cluster of one context. */
 final class KubernetesCopies implements RealStack.Copies {
@@ -49,7 +47,13 @@ final class KubernetesCopies implements RealStack.Copies {
   KubernetesCopies(KubernetesTarget target, String context) {
     this.target = target;
     this.context = context;
-    egress.become(EgressPolicy.State.OPEN, "it runs on Kubernetes");
+    if (target.sharedPlaces().isEmpty()) {
+      egress.become(EgressPolicy.State.CLOSED, "a NetworkPolicy");
+    } else {
+      egress.become(
+          EgressPolicy.State.OPEN,
+          "you have shared %s on Kubernetes".formatted(String.join(", ", target.sharedPlaces())));
+    }
   }
 
   /** Takes the ports, once. */
@@ -142,9 +146,8 @@ final class KubernetesCopies implements RealStack.Copies {
 
   @Override
   public Optional<String> obstacle() {
-    return target.host().flatMap(HostAccess::shared).stream()
-        .flatMap(names -> Stream.of(names.split(" *, *", -1)))
-        .filter(name -> !SharedHosts.isHost(name) && !name.startsWith(KubernetesTarget.SECRET))
+    return target.sharedPlaces().stream()
+        .filter(name -> !SharedHosts.isHost(name))
         .findAny()
         .map(any -> SHARED);
   }
@@ -156,10 +159,16 @@ final class KubernetesCopies implements RealStack.Copies {
 
   @Override
   public List<String> hindrances() {
-    return target.isolation().all().stream()
+    List<String> all = new ArrayList<>();
+    target.isolation().all().stream()
         .filter(each -> each.is("CronJob") && !target.isTest(each))
         .map(each -> "Ordeal has suspended " + each.id() + ", which the tests may wait for.")
-        .toList();
+        .forEach(all::add);
+    if (!target.isolation().sharesAllHosts()) {
+      all.add(
+          "Ordeal has closed the way out by a NetworkPolicy; if the stack needs a host outside, name it in --share.");
+    }
+    return all;
   }
 
   @Override

@@ -101,6 +101,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
     namespace.create(target.isolation().labels());
     try {
       relay = Optional.of(Relay.start(kubectl, waits, target.relayImage(), progress));
+      closeWayOut(all, progress);
       installedNanos = System.nanoTime();
       new Installation(kubectl, waits, limit, progress)
           .install(all.stream().filter(each -> !target.isTest(each)).toList());
@@ -108,6 +109,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
       throw EnvironmentException.neverReady(e.getMessage());
     }
     disks.look(kubectl);
+    disks.requireNoneKept();
     routes = Optional.of(new ServiceRoutes(kubectl, relay.get().client(), target.servicePorts()));
     for (Workload each : target.workloads()) {
       List<String> exec =
@@ -125,6 +127,20 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
             containers.add(
                 new Runner(
                     each.name(), Optional.empty(), none -> new TestPod(kubectl, waits, each))));
+  }
+
+  private void closeWayOut(List<Manifest> all, LaunchProgress progress)
+      throws EnvironmentException {
+    if (target.isolation().sharesAllHosts()) {
+      return;
+    }
+    if (!egress.policy().isGuardProven()) {
+      if (!new EnforcementCheck(kubectl, waits, target.relayImage(), progress).passes()) {
+        throw EnvironmentException.openWayOut("the cluster does not enforce NetworkPolicies");
+      }
+      egress.policy().proveGuard();
+    }
+    kubectl.create(List.of(new EgressRules(target.sharedPlaces(), all).policy(kubectl)));
   }
 
   /** Runs commands in a workload, or a Job's own command. */

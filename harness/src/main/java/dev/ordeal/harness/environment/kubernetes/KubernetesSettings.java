@@ -97,10 +97,6 @@ final class KubernetesSettings {
 
   private static TestSuite suite(List<TestSuite.Check> checks, String judge) {
     return new TestSuite(
-        checks,
-        Optional.empty(),
-        false,
-        judge
-            + " judges recovery. Each copy is a new namespace, whose pods can reach whatever the cluster allows");
+        checks, Optional.empty(), false, judge + " judges recovery. Each copy is a new namespace");
   }
 }

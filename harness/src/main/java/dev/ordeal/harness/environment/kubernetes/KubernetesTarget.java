@@ -203,6 +203,13 @@ public final class KubernetesTarget implements RealStack {
     return all;
   }
 
+  /** Returns the hosts, namespaces and external Services that a copy may reach. */
+  List<String> sharedPlaces() {
+    return isolation.shared().stream()
+        .filter(name -> !name.isEmpty() && !name.startsWith(SECRET))
+        .toList();
+  }
+
   Isolation isolation() {
     return isolation;
   }

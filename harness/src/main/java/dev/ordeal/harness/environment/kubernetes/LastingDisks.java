@@ -1,14 +1,22 @@
 package dev.ordeal.harness.environment.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.harness.environment.EnvironmentException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** Names the volumes of the copies that the cluster keeps after their namespaces. Thread-safe. */
+/**
+ * Has the cluster delete the volumes of the copies with their namespaces, and names those that it
+ * keeps all the same. Thread-safe.
+ */
 final class LastingDisks {
+  private static final String KEPT =
+      "the disks of each copy outlive it, since their reclaim policy is Retain and Ordeal cannot change that. Delete these volumes and their disks yourself: ";
+
+  private final Set<String> seen = new ConcurrentSkipListSet<>();
   private final Set<String> kept = new ConcurrentSkipListSet<>();
   private final Set<String> unknown = new ConcurrentSkipListSet<>();
 
@@ -19,16 +27,14 @@ final class LastingDisks {
             .flatMap(list -> list.path("items").valueStream())
             .toList()) {
       String volume = claim.at("/spec/volumeName").asText();
-      if (!volume.isEmpty() && !kept.contains(volume) && !unknown.contains(volume)) {
-        policy(kubectl, volume, claim.at("/spec/storageClassName").asText())
-            .map(policy -> policy.equals("Retain"))
-            .ifPresentOrElse(
-                isKept -> {
-                  if (isKept) {
-                    kept.add(volume);
-                  }
-                },
-                () -> unknown.add(volume));
+      if (!volume.isEmpty() && seen.add(volume)) {
+        Optional<String> policy =
+            policy(kubectl, volume, claim.at("/spec/storageClassName").asText());
+        if (policy.isEmpty()) {
+          unknown.add(volume);
+        } else if (policy.get().equals("Retain") && !setToDelete(kubectl, claim, volume)) {
+          kept.add(volume);
+        }
       }
     }
   }
@@ -43,12 +49,32 @@ final class LastingDisks {
                 .map(json -> json.path("reclaimPolicy").asText()));
   }
 
+  /** Only a volume that is named after its claim was made for it. Any other is the user's. */
+  private static boolean setToDelete(Kubectl kubectl, JsonNode claim, String volume) {
+    return volume.equals("pvc-" + claim.at("/metadata/uid").asText())
+        && kubectl
+            .run(
+                "patch",
+                "persistentvolume",
+                volume,
+                "--patch={\"spec\": {\"persistentVolumeReclaimPolicy\": \"Delete\"}}")
+            .isOk();
+  }
+
+  /** Refuses to go on if each further copy would leave disks behind. */
+  void requireNoneKept() throws EnvironmentException {
+    if (!kept.isEmpty()) {
+      throw EnvironmentException.refusal(
+          "choose a storage class whose reclaim policy is Delete, or a user who may patch volumes: "
+              + KEPT
+              + String.join(" ", kept));
+    }
+  }
+
   List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (!kept.isEmpty()) {
-      notes.add(
-          "the disks of each copy outlive it, since their reclaim policy is Retain. Delete these volumes and their disks yourself: "
-              + String.join(" ", kept));
+      notes.add(KEPT + String.join(" ", kept));
     }
     if (!unknown.isEmpty()) {
       notes.add(

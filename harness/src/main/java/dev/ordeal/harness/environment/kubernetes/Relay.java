@@ -26,6 +26,8 @@ final class Relay implements AutoCloseable {
   private static final int PING_SECONDS = 20;
 
   /** The pod ends ten minutes after the last ping, which shows others that its harness is gone. */
+  private static final String WAIT = "sleep 5 while time - ((stat '/tmp/alive')[9] || $^T) < 600";
+
   private static final String MANIFEST =
       """
       {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "%s", "labels": {"dev.ordeal/relay": "true"}},
@@ -33,7 +35,7 @@ final class Relay implements AutoCloseable {
         "securityContext": {"runAsNonRoot": true, "runAsUser": 65534, "seccompProfile": {"type": "RuntimeDefault"}},
         "volumes": [{"name": "tmp", "emptyDir": {}}],
         "containers": [{"name": "relay", "image": %s, "imagePullPolicy": "IfNotPresent",
-         "command": ["perl", "-e", "sleep 5 while time - ((stat '/tmp/alive')[9] || $^T) < 600"],
+         "command": ["perl", "-e", %s],
          "volumeMounts": [{"name": "tmp", "mountPath": "/tmp"}],
          "resources": {"requests": {"cpu": "20m", "memory": "32Mi"}, "limits": {"cpu": "1", "memory": "256Mi"}},
          "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true, "capabilities": {"drop": ["ALL"]}}}]}}
@@ -52,11 +54,18 @@ final class Relay implements AutoCloseable {
     Tool.THREADS.execute(this::write);
   }
 
+  /** Returns a pod like the relay's that runs a program in Perl. */
+  static Manifest pod(String name, String image, String program) {
+    return new Manifest(
+        (ObjectNode)
+            Tool.json(
+                MANIFEST.formatted(name, TextNode.valueOf(image), TextNode.valueOf(program))));
+  }
+
   /** Starts the pod, and the program in it. */
   static Relay start(Kubectl kubectl, PodWaits waits, String image, LaunchProgress progress) {
     String advice = "; --set relay-image names any other image with Perl";
-    Manifest pod =
-        new Manifest((ObjectNode) Tool.json(MANIFEST.formatted(POD, TextNode.valueOf(image))));
+    Manifest pod = pod(POD, image, WAIT);
     kubectl.create(List.of(pod));
     try {
       new Installation(kubectl, waits, waits.limit(), progress).await(List.of(pod));

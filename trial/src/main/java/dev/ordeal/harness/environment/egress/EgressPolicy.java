@@ -15,9 +15,9 @@ public final class EgressPolicy {
   public enum State {
     /** A helper sees each connection, and refuses it unless its host is shared. */
     GUARDED,
-    /** The helper cannot run, so the networks are internal, and Ordeal sees no refusal. */
-    INTERNAL,
-    /** Everything can leave. */
+    /** Nothing can leave, and Ordeal sees no refusal. */
+    CLOSED,
+    /** Connections can leave, and Ordeal does not see them. */
     OPEN
   }
 
@@ -37,7 +37,7 @@ public final class EgressPolicy {
     return state;
   }
 
-  /** Returns why it is not guarded. */
+  /** Returns what keeps it {@link State#CLOSED}, or why it is {@link State#OPEN}. */
   public synchronized String why() {
     return why;
   }
@@ -56,7 +56,7 @@ public final class EgressPolicy {
     why = reason;
   }
 
-  /** Hears that a guard has seen the bridges of this engine, so that later ones need no check. */
+  /** Hears that the way out of one copy is known to be closed, so that later ones need no check. */
   public synchronized void proveGuard() {
     isGuardProven = true;
   }

@@ -86,7 +86,7 @@ final class EgressGuard implements AutoCloseable {
     }
     Optional<String> obstacle = obstacle(config);
     if (obstacle.isPresent()) {
-      throw cannotClose(obstacle.get());
+      throw EnvironmentException.openWayOut(obstacle.get());
     }
     Collection<ObjectNode> networks = ComposeConfig.section(config.root(), "networks").values();
     if (policy.state() == EgressPolicy.State.GUARDED && !networks.isEmpty()) {
@@ -98,7 +98,7 @@ final class EgressGuard implements AutoCloseable {
         doWithout(EngineError.of(e));
       }
     }
-    if (policy.state() == EgressPolicy.State.INTERNAL) {
+    if (policy.state() == EgressPolicy.State.CLOSED) {
       networks.forEach(network -> network.put("internal", true));
     }
   }
@@ -171,16 +171,14 @@ final class EgressGuard implements AutoCloseable {
       throw new EnvironmentException("cannot guard the way out of a further copy: " + why);
     }
     if (!egress.policy().shared().names().isEmpty()) {
-      throw cannotClose(
+      throw EnvironmentException.openWayOut(
           "the helper that lets only shared hosts through does not run (" + why + ")");
     }
-    egress.policy().become(EgressPolicy.State.INTERNAL, why);
-  }
-
-  private static EnvironmentException cannotClose(String why) {
-    return EnvironmentException.refusal(
-        "Ordeal cannot close the way out of the stack, since %s: change that, or if the stack may call every host that it can reach, add %s to --share"
-            .formatted(why, SharedHosts.ALL));
+    egress
+        .policy()
+        .become(
+            EgressPolicy.State.CLOSED,
+            "internal networks, since its guard does not run here (" + why + ")");
   }
 
   /** Removes the packet rules and the marker of a guard, whose container may have stopped. */

@@ -88,9 +88,9 @@ public abstract class StackCopies implements RealStack.Copies {
             "Ordeal has replaced your external network %s by an empty one; if the stack needs a server there, add --share %1$s,all-hosts."
                 ::formatted)
         .forEach(all::add);
-    if (egress.state() == EgressPolicy.State.INTERNAL) {
+    if (egress.state() == EgressPolicy.State.CLOSED) {
       all.add(
-          "Ordeal has made the stack's networks internal, since its guard does not run here (%s); if the stack needs the outside, add --share all-hosts."
+          "Ordeal has closed the way out by %s; if the stack needs the outside, add --share all-hosts."
               .formatted(egress.why()));
     }
     return all;
