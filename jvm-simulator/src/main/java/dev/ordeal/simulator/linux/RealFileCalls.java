@@ -8,9 +8,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -30,6 +32,9 @@ final class RealFileCalls {
   private static final int MSG_WAITALL = 0x100;
   private static final int MSG_NOSIGNAL = 0x4000;
 
+  private static final int MMSGHDR_BYTES = 64;
+
+  private final Set<String> ownAddresses = new HashSet<>();
   private final StdioKernel kernel;
   private final RealPipe input;
   private final Object inputKey;
@@ -53,25 +58,32 @@ final class RealFileCalls {
     table.simulate(Sys.READV, call -> read(call, IoVector.several(call)));
     table.simulate(Sys.WRITE, call -> write(call, IoVector.single(call)));
     table.simulate(Sys.WRITEV, call -> write(call, IoVector.several(call)));
-    table.simulateForFree(Sys.BIND, call -> useAddress(call, "bound"));
-    table.simulateForFree(Sys.CONNECT, call -> useAddress(call, "dialled"));
-    table.simulateForFree(Sys.LISTEN, this::listen);
+    table.simulateForFree(Sys.BIND, this::bind);
+    table.simulateForFree(
+        Sys.CONNECT,
+        call -> {
+          requireOwn("dial", address(call, call.arg(1), call.intArg(2)));
+          return call.pass();
+        });
+    table.simulateForFree(Sys.LISTEN, this::bind);
     table.simulateForFree(
         Sys.SENDMMSG,
         call -> {
-          tellReceiver(call);
+          for (int i = 0; i < call.intArg(2); i++) {
+            requireOwnReceiver(call, call.arg(1) + (long) i * MMSGHDR_BYTES);
+          }
           return call.pass();
         });
     table.simulate(
         Sys.SENDMSG,
         call -> {
-          tellReceiver(call);
+          requireOwnReceiver(call, call.arg(1));
           return complete(call);
         });
     table.simulate(
         Sys.SENDTO,
         call -> {
-          tell("sent to", address(call, call.arg(4), call.intArg(5)));
+          requireOwn("send to", address(call, call.arg(4), call.intArg(5)));
           return transfer(call, IoVector.single(call), Sys.SENDTO);
         });
     table.simulate(
@@ -93,39 +105,44 @@ final class RealFileCalls {
         Sys.PSELECT6, call -> select(call, TimeStruct.TIMESPEC, PollCalls.selectMask(call)));
   }
 
-  /** The C library tries Unix sockets such as that of nscd, so only those count that exist. */
-  private long useAddress(Call call, String verb) {
-    byte[] address = address(call, call.arg(1), call.intArg(2));
-    long result =
-        address.length > 0 && address[0] == LinuxSocket.AF_UNIX
-            ? Errno.check(call.run())
-            : call.pass();
-    tell(verb, address);
-    return result;
-  }
-
-  /** A socket that was never bound gets an address now. */
-  private long listen(Call call) {
+  /** Makes a call of bind or listen, which gives an address to a socket that has none. */
+  private long bind(Call call) {
     Errno.check(call.run());
     long address = call.scratch(new byte[SocketAddresses.LONGEST]);
-    call.run(
-        Sys.GETSOCKNAME, call.arg(0), address, call.scratch(Struct.ints(SocketAddresses.LONGEST)));
-    tell("listened at", address(call, address, SocketAddresses.LONGEST));
+    long length = call.scratch(Struct.ints(SocketAddresses.LONGEST));
+    call.run(Sys.GETSOCKNAME, call.arg(0), address, length);
+    SocketAddresses.inWords(
+            address(call, address, call.memory().struct(length, Integer.BYTES).getInt()))
+        .ifPresent(words -> {
+          ownAddresses.add(words.replaceFirst("^(0\\.0\\.0\\.0|\\[0(:0){7}]):", "127.0.0.1:"));
+          kernel.reached("bound", words);
+        });
     return 0;
   }
 
-  private void tellReceiver(Call call) {
-    ByteBuffer header = call.memory().struct(call.arg(1), Long.BYTES + Integer.BYTES);
-    tell("sent to", address(call, header.getLong(), header.getInt()));
+  private void requireOwnReceiver(Call call, long message) {
+    ByteBuffer header = call.memory().struct(message, Long.BYTES + Integer.BYTES);
+    requireOwn("send to", address(call, header.getLong(), header.getInt()));
+  }
+
+  /**
+   * Refuses an address that the program has not bound itself, since a search would reach it in each
+   * trial. The C library tries Unix sockets such as that of nscd, so only those count that exist.
+   */
+  private void requireOwn(String verb, byte[] address) {
+    Optional<String> other =
+        SocketAddresses.inWords(address).filter(words -> !ownAddresses.contains(words));
+    if (other.isPresent()) {
+      if (!other.get().startsWith("/") || Files.exists(Path.of(other.get()))) {
+        kernel.reached("tried to " + verb, other.get());
+      }
+      throw Errno.EACCES.error();
+    }
   }
 
   private static byte[] address(Call call, long pointer, int length) {
     return call.memory()
         .read(pointer, pointer == 0 ? 0 : Math.min(length, SocketAddresses.LONGEST));
-  }
-
-  private void tell(String verb, byte[] address) {
-    SocketAddresses.inWords(address).ifPresent(words -> kernel.reached(verb, words));
   }
 
   private static long open(Call call, int index) {

@@ -234,7 +234,7 @@ public final class StdioKernel extends Kernel {
         how -> how.isSignal() ? "signal " + how.signal() : "exit code " + how.shellCode());
   }
 
-  /** Tells that the program has used an address of the real machine or its network. */
+  /** Tells that the program has bound a real address, or was refused one. */
   void reached(String verb, String address) {
     node.sockets.accept("%s %s the real address %s".formatted(name(), verb, address));
   }

@@ -84,7 +84,7 @@ public final class TracedHost implements ProgramHost {
     return firstSocket
         .map(what ->
             what
-                + ": the sockets of a node on standard input are not simulated, so every trial uses them for real, and faults do not reach them")
+                + ": the sockets of a node on standard input are not simulated, and it may reach only those that it has bound itself; if it needs others, use --on local")
         .stream()
         .toList();
   }

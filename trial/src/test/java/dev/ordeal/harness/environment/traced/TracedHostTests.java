@@ -9,8 +9,8 @@ import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,21 +55,38 @@ class TracedHostTests {
   }
 
   @Test
-  void the_first_use_of_a_real_socket_is_told() throws Exception {
-    try (ServerSocket real = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+  void a_real_server_is_not_reached_and_the_first_try_is_told() throws Exception {
+    try (ServerSocketChannel real = ServerSocketChannel.open()) {
+      real.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+          .configureBlocking(false);
+      int port = real.socket().getLocalPort();
       linesAtStart("id -un; read");
       assertThat(warnings).isEmpty();
 
-      linesAtStart("echo hello >/dev/tcp/127.0.0.1/%s; read".formatted(real.getLocalPort()));
+      assertThat(
+              linesAtStart(
+                  "for kind in tcp udp; do echo hello >/dev/$kind/127.0.0.1/%s || echo refused; done; read"
+                      .formatted(port)))
+          .containsExactly("refused", "refused");
 
       assertThat(warnings)
           .singleElement()
           .asString()
-          .startsWith("n0 dialled the real address 127.0.0.1:" + real.getLocalPort());
-      try (Socket accepted = real.accept()) {
-        assertThat(accepted.getInputStream()).hasContent("hello\n");
-      }
+          .startsWith("n0 tried to dial the real address 127.0.0.1:" + port);
+      assertThat(real.accept()).isNull();
     }
+  }
+
+  @Test
+  void a_program_reaches_its_own_socket() throws Exception {
+    String program =
+        """
+        $own = IO::Socket::INET->new(Listen => 1);
+        print IO::Socket::INET->new("127.0.0.1:" . $own->sockport) ? "reached\\n" : "refused\\n";
+        """;
+
+    assertThat(linesAtStart("perl -MIO::Socket::INET -e '%s'; read".formatted(program)))
+        .containsExactly("reached");
   }
 
   /** Returns what a program in bash has written when it first comes to rest. */
