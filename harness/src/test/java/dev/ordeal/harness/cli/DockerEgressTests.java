@@ -94,6 +94,41 @@ class DockerEgressTests {
 
   @Test
   @Tag("nightly")
+  void
+      nothing_leaves_while_the_guard_hangs_and_its_death_ends_the_search_and_no_service_returns_after_a_reboot()
+          throws IOException {
+    keys = ", restart: unless-stopped";
+    // The guard is killed last, since Ordeal then ends the tests.
+    Path script =
+        Files.writeString(
+            folder.resolve("accidents.sh"),
+            """
+            cd "$(dirname "$0")"
+            front=$(docker compose ps -q front)
+            marker=$(docker inspect "$front" | grep -om1 '/dev/shm/ordeal-br-[0-9a-z]*')
+            guard=$(docker ps -q --filter "label=dev.ordeal.bridges=${marker#*ordeal-}")
+            docker pause "$guard"
+            docker exec "$front" perl -MIO::Socket::INET -e \\
+              'print IO::Socket::INET->new(PeerAddr => "%s:8025", Timeout => 2) ? "connected" : "dropped"' >result
+            docker unpause "$guard"
+            docker kill "$front"
+            rmdir "$marker"
+            docker start "$front" >/dev/null || echo -n ", stays down" >>result
+            mkdir "$marker"
+            docker kill "$guard"
+            sleep 60
+            """
+                .formatted(outside.address()));
+    stack.useScript(script);
+
+    Result result = breakCall("correct", "--threads=1");
+
+    assertThat(folder.resolve("result")).hasContent("dropped, stays down");
+    assertEnds(result, 255, "the helper that guards the way out");
+  }
+
+  @Test
+  @Tag("nightly")
   void a_service_outside_that_the_tests_need_gets_an_outage_and_nothing_else() throws IOException {
     assertEnds(search("correct, needs", "--nemesis=kill", SHARE), 0, "nothing found");
 

@@ -92,6 +92,7 @@ class UsersDataTests {
           bash -lc 'docker compose down -v' | tests call 'docker compose down'
           $docker compose -f compose.yml run --rm -T db sh -c 'echo tests >/named/row; echo tests >/files/row; echo it has run'; false | it has run
           PATH=$path DOCKER_CONFIG=$config $compose -f compose.yml down -v | db was removed while the tests ran
+          env -i PATH=$path DOCKER_CONFIG=$config sh -c "$compose run --rm -T db true; sleep 60; $compose run --rm -T db rm /named/row" | Your own Compose project has got a container
           env -i PATH=$path DOCKER_CONFIG=$config $compose down -v >/dev/null 2>&1; echo it has run; false | it has run
           """)
   void the_data_survives(String tests, String words) throws IOException, InterruptedException {

@@ -81,7 +81,6 @@ record ContainerFactory(
   private NodeNetwork holder(String image, String network, String node) {
     Engine engine = machines.of(node);
     DockerClient client = engine.client();
-    String host = engine.host();
     int probePort = ClusterLauncher.probePort(target);
     Ports bindings = new Ports();
     List<ExposedPort> exposed = new ArrayList<>();
@@ -91,7 +90,7 @@ record ContainerFactory(
     exposed.add(ExposedPort.tcp(probePort));
     // Without a host port the engine chooses a free one, which stays as long as the container runs.
     Ports.Binding binding =
-        host.equals(Engine.LOOPBACK) ? Ports.Binding.bindIp(host) : Ports.Binding.empty();
+        engine.publishingAddress().map(Ports.Binding::bindIp).orElseGet(Ports.Binding::empty);
     exposed.forEach(port -> bindings.add(new PortBinding(binding, port)));
     HostConfig config =
         HostConfig.newHostConfig()
@@ -121,7 +120,7 @@ record ContainerFactory(
         .forEach((port, hostPorts) ->
             published.put(
                 port.getPort(),
-                new HostPort(host, Integer.parseInt(hostPorts[0].getHostPortSpec()))));
+                new HostPort(engine.host(), Integer.parseInt(hostPorts[0].getHostPortSpec()))));
     NodeNetwork holder =
         new NodeNetwork(new Exec(client), node, container, List.of(address), probePort, published);
     if (machines.areSeveral()) {

@@ -2,6 +2,9 @@ package dev.ordeal.harness.environment.docker.cluster;
 
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -33,6 +36,21 @@ public record Engine(
       DockerEngine.requireAnswer(client, limit);
     } catch (EnvironmentException e) {
       throw new EnvironmentException(named(e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Returns the only address on which it should publish ports. An engine of this machine that is
+   * reached through a gateway, as from a container, does not own the address of {@link #host}.
+   */
+  Optional<String> publishingAddress() {
+    if (name.isEmpty()) {
+      return Optional.of(host).filter(LOOPBACK::equals);
+    }
+    try {
+      return Optional.of(InetAddress.getByName(host).getHostAddress());
+    } catch (UnknownHostException e) {
+      throw new UncheckedIOException(named("cannot look up " + host), e);
     }
   }
 

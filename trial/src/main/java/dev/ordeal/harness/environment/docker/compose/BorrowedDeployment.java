@@ -11,6 +11,7 @@ import dev.ordeal.harness.environment.docker.cluster.ContainerDeployment;
 import dev.ordeal.harness.environment.docker.cluster.DockerEngine;
 import dev.ordeal.harness.environment.docker.cluster.EngineError;
 import dev.ordeal.harness.environment.docker.cluster.ExitWatcher;
+import dev.ordeal.harness.environment.docker.cluster.LogBeginning;
 import dev.ordeal.harness.environment.docker.cluster.Machines;
 import dev.ordeal.harness.environment.docker.cluster.NodeContainer;
 import dev.ordeal.harness.environment.docker.cluster.NodeLogs;
@@ -55,6 +56,8 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
   /** The output of the earlier containers of each name. */
   private final Map<String, String> replacedLogs = new HashMap<>();
 
+  private final Map<String, LogBeginning> beginnings = new HashMap<>();
+
   private volatile Optional<DockerCallTaps> taps = Optional.empty();
 
   private final Set<String> senders = ConcurrentHashMap.newKeySet();
@@ -93,6 +96,10 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
     this.processes = processes;
     this.borrowed = borrowed;
     this.logsSince = borrowed.areOlder() ? Instant.now() : Instant.EPOCH;
+    if (!borrowed.areOlder()) {
+      processes.forEach((node, process) ->
+          beginnings.put(node, new LogBeginning(borrowed.engine().client(), process.container())));
+    }
   }
 
   /** Puts the prefix before the key of every operation. */
@@ -371,6 +378,9 @@ final class BorrowedDeployment extends ContainerDeployment implements Containers
         new NodeLogs(borrowed.engine().client(), logsSince)
             .copy(process.container(), List.of(), directory.resolve(process.node()));
       }
+    }
+    for (Map.Entry<String, LogBeginning> each : beginnings.entrySet()) {
+      each.getValue().addTo(directory.resolve(each.getKey()));
     }
   }
 

@@ -204,7 +204,7 @@ final class CommandContainers implements AutoCloseable {
       withheld.clear();
     }
     try {
-      host = Optional.of(new HostCommands(file, config, project, engine, ports, withheld));
+      host = Optional.of(new HostCommands(file, config, project, users, engine, ports, withheld));
     } catch (IOException e) {
       throw noFolder(e);
     }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.docker.cluster.EngineEndpoint;
 import dev.ordeal.harness.environment.local.HostProcess;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.text.Resources;
+import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,6 +40,8 @@ final class HostCommands implements HostPorts.ReachableCopy, AutoCloseable {
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
   private final Map<String, Long> delayNanos = new ConcurrentHashMap<>();
   private final List<HostProcess> started = new CopyOnWriteArrayList<>();
+  private final Closeable watch;
+  private volatile boolean hasUsersProjectStarted;
 
   /**
    * Writes the configuration, which may hold passwords, into a folder that only this user can read.
@@ -49,6 +52,7 @@ final class HostCommands implements HostPorts.ReachableCopy, AutoCloseable {
       ComposeFiles file,
       ComposeConfig config,
       OwnProject project,
+      UsersCopy users,
       EngineEndpoint engine,
       HostPorts ports,
       List<String> withheld)
@@ -77,8 +81,8 @@ final class HostCommands implements HostPorts.ReachableCopy, AutoCloseable {
     ofScript.put("ORDEAL_NAMES", String.join(" ", withheld));
     Files.write(folder.resolve("ports"), ports.lines());
     ofScript.put("PATH", System.getenv("PATH"));
-    DockerConfig users = DockerConfig.ofThisUser();
-    ofScript.put(DockerConfig.FOLDER, users.folder().toAbsolutePath().toString());
+    DockerConfig docker = DockerConfig.ofThisUser();
+    ofScript.put(DockerConfig.FOLDER, docker.folder().toAbsolutePath().toString());
     Files.write(
         folder.resolve("variables"),
         ofScript.entrySet().stream()
@@ -87,8 +91,13 @@ final class HostCommands implements HostPorts.ReachableCopy, AutoCloseable {
     variables.put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
     // This also reaches a docker that the tests call by its full path, or from a login shell.
     Path settings = folder.resolve("settings");
-    users.copyTo(settings, folder);
+    docker.copyTo(settings, folder);
     variables.put(DockerConfig.FOLDER, settings.toString());
+    watch =
+        users.watch(() -> {
+          hasUsersProjectStarted = true;
+          kill();
+        });
   }
 
   Containers.Execution run(List<String> command) {
@@ -143,8 +152,12 @@ final class HostCommands implements HostPorts.ReachableCopy, AutoCloseable {
     }
   }
 
-  /** Says so if a command has tried to start or stop the stack, or has used a withheld name. */
+  /** Says so if a command has tried to start or stop a stack, or has used a withheld name. */
   Optional<String> refusal() {
+    if (hasUsersProjectStarted) {
+      return Optional.of(
+          "Your own Compose project has got a container, so Ordeal has stopped the tests before they change more of your data. If they call Compose under sudo or env -i, let it keep PATH and DOCKER_CONFIG.");
+    }
     return noted("refused")
         .map(verb -> "The tests call 'docker compose %s', but %s".formatted(verb, ADVICE))
         .or(() -> noted("named").map("The tests call docker with the name %s."::formatted));
@@ -171,7 +184,7 @@ final class HostCommands implements HostPorts.ReachableCopy, AutoCloseable {
 
   @Override
   public void close() {
-    try {
+    try (watch) {
       directory.delete();
       ports.leave(this);
     } catch (IOException e) {

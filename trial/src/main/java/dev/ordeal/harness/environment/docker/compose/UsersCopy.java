@@ -1,13 +1,17 @@
 package dev.ordeal.harness.environment.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.Event;
+import com.github.dockerjava.api.model.EventType;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.PortMapping;
 import dev.ordeal.harness.stack.Stack;
+import java.io.Closeable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -83,5 +87,24 @@ final class UsersCopy {
 
   boolean hasName(String name) {
     return containers.stream().map(DockerCleanup::name).anyMatch(name::equals);
+  }
+
+  /**
+   * Tells of each container of the user's project that is created or started from now on, until the
+   * result is closed.
+   */
+  Closeable watch(Runnable onStart) {
+    return client
+        .eventsCmd()
+        .withEventTypeFilter(EventType.CONTAINER)
+        .withEventFilter("create", "start")
+        .withLabelFilter(ProjectContainers.PROJECT + "=" + project)
+        .exec(
+            new ResultCallback.Adapter<Event>() {
+              @Override
+              public void onNext(Event event) {
+                onStart.run();
+              }
+            });
   }
 }
