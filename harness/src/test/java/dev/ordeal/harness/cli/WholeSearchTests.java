@@ -415,6 +415,13 @@ class WholeSearchTests {
   }
 
   @Test
+  void a_write_that_is_lost_only_once_leaves_the_search_without_a_verdict() {
+    holds(
+        is(Truth.UNCONFIRMED),
+        search -> search.exitCode() == 2 && search.log().contains("It failed once"));
+  }
+
+  @Test
   void only_the_write_that_is_lost_is_blamed() {
     holds(
         stack -> stack.is(Trait.LOSES_WRITE),

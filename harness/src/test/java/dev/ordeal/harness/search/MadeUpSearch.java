@@ -43,6 +43,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs the whole search of a {@link MadeUpStack} in virtual time, as {@code explore} does. */
@@ -74,6 +75,7 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   private final SearchPlan plan;
   private final VirtualTime time = new VirtualTime();
   private final TrialLoop loop = time.newLoop();
+  private final AtomicBoolean hasLostWrite = new AtomicBoolean();
   private final EgressPolicy egress = new EgressPolicy();
   private final List<Line> lines = new ArrayList<>();
 
@@ -161,6 +163,7 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
             launch.setup().stack(),
             egress,
             work.hasKeptData(),
+            hasLostWrite,
             () -> launches.get() == number);
     copy.sleepUntil(time.now() + 2 * SECOND);
     List<Event> history = new ArrayList<>();

@@ -20,6 +20,7 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
 import java.util.List;
 import java.util.Map;
@@ -167,27 +168,60 @@ public final class RecoveryStrategy implements Strategy {
     return new Choice(path, path.plan(space), simulator -> plan -> run(path, plan, simulator));
   }
 
-  /** Runs a trial. If its control fails, that run takes its place. */
+  /**
+   * Runs a trial. If its control fails, that run takes its place. A day that cannot be blamed is
+   * replaced by a run in which no day passes.
+   */
   private SimulatedTrial run(SeedPath path, TrialPlan plan, TrialSimulator simulator)
       throws TrialException {
     SimulatedTrial run = simulator.run(plan);
     Optional<RecoveryResult> result =
         RecoveryResult.in(run.history()).filter(each -> !each.outcome().isUnfit());
+    if (result.isPresent() && isDayLikeCut(path, result.get(), plan, simulator)) {
+      return run(plan, List.of(new WalkStep.AwaitSuite()), simulator);
+    }
     synchronized (controlling) {
       List<Job> jobs = result.map(each -> controlOf(path, each)).orElse(List.of());
       if (jobs.isEmpty()) {
         return run;
       }
       SimulatedTrial control =
-          ScenarioTrial.run(
-              new Scenario(plan, List.of(), List.of(), Optional.empty())
-                  .withSteps(jobs.stream().flatMap(job -> job.steps().stream()).toList()),
-              simulator.reporting(shortcuts -> {}));
+          run(plan, jobs.stream().flatMap(job -> job.steps().stream()).toList(), simulator);
       Optional<RecoveryResult> passed =
           RecoveryResult.in(control.history()).filter(each -> each.outcome().isPass());
       passed.ifPresent(each -> jobs.forEach(job -> learn(job, each)));
       return passed.isPresent() ? run : control;
     }
+  }
+
+  private static SimulatedTrial run(TrialPlan plan, List<WalkStep> steps, TrialSimulator simulator)
+      throws TrialException {
+    return ScenarioTrial.run(
+        new Scenario(plan, List.of(), List.of(), Optional.empty()).withSteps(steps),
+        simulator.reporting(shortcuts -> {}));
+  }
+
+  /**
+   * Returns whether a day has done only what a cut does too. Since it passes at once, services miss
+   * each other's heartbeats, as they would not on a real day.
+   */
+  private boolean isDayLikeCut(
+      SeedPath path, RecoveryResult day, TrialPlan plan, TrialSimulator simulator)
+      throws TrialException {
+    if (path.kind() != SeedPath.Kind.CELL
+        || trials.cell(number(path)).fault() != ServiceFault.DAY
+        || !trials.round(number(path)).hasOneFault()
+        || day.outcome() != RecoveryResult.Outcome.BROKEN) {
+      return false;
+    }
+    for (List<WalkStep> cut : trials.cuts()) {
+      if (RecoveryResult.in(run(plan, cut, simulator).history())
+          .filter(each -> each.outcome() == day.outcome() && each.cause().equals(day.cause()))
+          .isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private synchronized List<Job> controlOf(SeedPath path, RecoveryResult result) {

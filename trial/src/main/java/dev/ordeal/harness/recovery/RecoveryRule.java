@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,6 +29,10 @@ import java.util.stream.Stream;
 public final class RecoveryRule implements Rule {
   private static final Pattern ERROR_STATUS =
       Pattern.compile("(?<![\\w./-])[45]\\d\\d(?![\\w/-]|\\.\\d| ?ms\\b)");
+
+  /** What a service answers if a name is taken, or a record is locked or in another state. */
+  private static final Set<String> REFUSALS_OF_LEFTOVERS =
+      Set.of("400", "403", "409", "412", "422", "423");
 
   /**
    * What happened from the first fault to the end of the last.
@@ -115,10 +120,7 @@ public final class RecoveryRule implements Rule {
     if (needsOnePass ? run.isGood() : watch.hasRecovered()) {
       return switch (phase) {
         case WAITING -> recovered();
-        case RESTARTING_IN_TURN ->
-            !repeatsFaults || restarted.equals(known.get().stream().toList())
-                ? stuck()
-                : enter(Phase.WAITING_AGAIN, baseline.longestWait(), new RepeatFaults());
+        case RESTARTING_IN_TURN -> repaired();
         // The stack may have healed by itself during the restart, unless that service was down.
         case WAITING_AGAIN ->
             first.last().down().equals(restarted)
@@ -142,6 +144,37 @@ public final class RecoveryRule implements Rule {
               "Restarting only %s did not help, so several are stuck, or the stack needs a higher recovery-limit."
                   .formatted(suspect()));
     };
+  }
+
+  private Next repaired() {
+    if (mayHaveForgottenLeftovers()) {
+      return failed(
+          Outcome.UNCLEAR,
+          "%s They passed once %s was restarted, but it may only have forgotten what their own interrupted run left behind."
+              .formatted(Phrases.capitalized(symptom()), suspect()),
+          "");
+    }
+    return !repeatsFaults || restarted.equals(known.get().stream().toList())
+        ? stuck()
+        : enter(Phase.WAITING_AGAIN, baseline.longestWait(), new RepeatFaults());
+  }
+
+  /** A service that runs and refuses the tests, as it did not at first, may be right to do so. */
+  private boolean mayHaveForgottenLeftovers() {
+    Observation last = first.last();
+    List<String> statuses = errorStatuses(last.output());
+    return !keepsNoData
+        && !first.keepsReturning()
+        && last.testError().isPresent()
+        && last.endings().isEmpty()
+        && last.down().isEmpty()
+        && !statuses.isEmpty()
+        && REFUSALS_OF_LEFTOVERS.containsAll(statuses)
+        && !statuses.equals(errorStatuses(earliestFailure().output()));
+  }
+
+  private Observation earliestFailure() {
+    return allRuns().filter(run -> run.testError().isPresent()).findFirst().orElseThrow();
   }
 
   private Next enter(Phase next, long patienceNanos, Next action) {
@@ -232,7 +265,10 @@ public final class RecoveryRule implements Rule {
 
   /** Returns that service already when the first runs after its restart have passed. */
   Optional<String> likelyStuck() {
-    return phase == Phase.RESTARTING_IN_TURN && watch.seemsRecovered() && !first.keepsReturning()
+    return phase == Phase.RESTARTING_IN_TURN
+            && watch.seemsRecovered()
+            && !first.keepsReturning()
+            && !mayHaveForgottenLeftovers()
         ? Optional.of(suspect())
         : stuck;
   }
@@ -380,8 +416,7 @@ public final class RecoveryRule implements Rule {
    * one. Tests that print nothing always fail alike, which counts only long after the fault.
    */
   private boolean failsAsAtFirst() {
-    Observation earliest =
-        allRuns().filter(run -> run.testError().isPresent()).findFirst().orElseThrow();
+    Observation earliest = earliestFailure();
     boolean isUndisturbed = earliest.beganNanos() - faults.endedNanos() >= limit.toNanos() / 2;
     Function<Observation, String> shown =
         isUndisturbed ? Observation::problem : Observation::output;

@@ -199,6 +199,14 @@ public record RecoveryTrials(
         services, Stream.concat(cells.stream(), more.stream()).distinct().toList(), leftOut);
   }
 
+  /** Returns the steps that cut off each service, whether the table has that column or not. */
+  public List<List<WalkStep>> cuts() {
+    return services.stream()
+        .filter(each -> ServiceFault.CUT.obstacle(each, services).isEmpty())
+        .map(each -> ServiceFault.CUT.steps(each, services))
+        .toList();
+  }
+
   /** Returns the cells whose faults hit a stack that runs. */
   public List<Cell> ofRunningStack() {
     return cells.stream().filter(cell -> !cell.isFirstStart()).toList();

@@ -6,6 +6,7 @@ import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryTrials;
+import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.harness.recovery.table.RecoveryTally;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -13,6 +14,7 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
@@ -31,6 +33,9 @@ import java.util.function.BiConsumer;
 
 /** Turns the simulated trials of a search into its recovery table. Thread-safe. */
 final class SimulatedTable {
+  private static final String LIKE_CUT =
+      "The stack did not recover from the day, but it fails alike after a cut. So the cause may be a missed heartbeat, which a real day does not bring. --nemesis partition shows that failure.";
+
   private final RecoveryTrials trials;
   private final BiConsumer<Scenario, RecoveryResult> passes;
   private final RecoveryTally tally;
@@ -86,6 +91,11 @@ final class SimulatedTable {
     if (result.get().outcome().isUnfit() && !outcome.hasSteps()) {
       tally.addFailedStart(result.get().words());
       return Optional.empty();
+    }
+    if (trials.cell(number).fault() == ServiceFault.DAY
+        && result.get().outcome().isPass()
+        && outcome.scenario().steps().stream().noneMatch(WalkStep.JumpClocks.class::isInstance)) {
+      return tally.add(number, RecoveryResult.of(RecoveryResult.Outcome.UNCLEAR, LIKE_CUT), true);
     }
     if (!result.get().details().warnings().isEmpty() && trials.round(number).hasOneFault()) {
       passes.accept(outcome.scenario(), result.get());

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -94,8 +95,17 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private boolean hasRetried;
   private boolean hasPassed;
 
+  /** All copies of a search share this. */
+  private final AtomicBoolean hasLostWrite;
+
   MadeUpApplication(
-      MadeUpStack stack, Scheduler clock, Egress egress, long seed, boolean hasKeptData) {
+      MadeUpStack stack,
+      Scheduler clock,
+      Egress egress,
+      long seed,
+      boolean hasKeptData,
+      AtomicBoolean hasLostWrite) {
+    this.hasLostWrite = hasLostWrite;
     this.stack = stack;
     this.clock = clock;
     random = new SplittableRandom(seed);
@@ -142,6 +152,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     boolean isKill = way.equals(Optional.of(WalkStep.Way.KILL));
     if (service.equals("api") && !way.equals(Optional.of(WalkStep.Way.PAUSE))) {
       isStuck = false;
+      hasLeftovers &= !stack.is(Trait.TESTS_LEAVE_STATE);
       hasExited = false;
       isRelapsing = false;
       leaked = 0;
@@ -149,7 +160,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       killedInWriteNanos =
           Optional.of(clock.now()).filter(now -> isKill && now - rewrittenNanos < 10 * SECOND);
     } else if (service.equals("db")) {
-      isStuck |= stack.is(Trait.STUCK_AFTER_KILL) && isKill;
+      isStuck |= stack.trait().isAnyOf(Trait.STUCK_AFTER_KILL, Trait.REFUSES_AFTER_KILL) && isKill;
       isStuck |=
           stack.trait().isAnyOf(Trait.STUCK_AFTER_FAILOVER, Trait.CRASHES_AND_HANGS)
               && way.equals(Optional.of(WalkStep.Way.VANISH));
@@ -190,7 +201,10 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   void runTests(Consumer<Optional<String>> then) {
     Consumer<Optional<String>> ended =
         error -> {
-          hasLeftovers |= stack.is(Trait.TESTS_LEAVE_DATA) && hasPassed && error.isPresent();
+          hasLeftovers |=
+              stack.trait().isAnyOf(Trait.TESTS_LEAVE_DATA, Trait.TESTS_LEAVE_STATE)
+                  && hasPassed
+                  && error.isPresent();
           hasPassed |= error.isEmpty();
           boolean flakes =
               error.isEmpty()
@@ -200,7 +214,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
         };
     if (hasLeftovers) {
       log.add(new Containers.LogEntry(clock.now(), "ERROR: that name is taken"));
-      ended.accept(Optional.of("the user of the tests exists"));
+      ended.accept(
+          Optional.of(
+              "the user of the tests exists" + (stack.is(Trait.TESTS_LEAVE_STATE) ? ": 409" : "")));
       return;
     }
     runs++;
@@ -302,6 +318,12 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   }
 
   private String serve(String line) {
+    if (isStuck
+        && stack.is(Trait.REFUSES_AFTER_KILL)
+        && clock.now() >= readyNanos
+        && !isDown("db")) {
+      return "403 forbidden";
+    }
     if (!serves()) {
       return "503 unavailable";
     }
@@ -343,6 +365,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       storedAtNanos.putIfAbsent(path, clock.now() + 6 * SECOND);
     }
     return stack.trait().isAnyOf(Trait.SLOW_RETRY, Trait.LATE_WRITES, Trait.LOSES_WRITE)
+            || (stack.is(Trait.LOSES_WRITE_ONCE)
+                && fate == Fate.NEVER_ARRIVED
+                && !hasLostWrite.getAndSet(true))
         ? "201 stored"
         : "503 unavailable";
   }

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Has the real {@link RecoveryCheck} judge a {@link MadeUpApplication}, and injects its faults. */
@@ -53,6 +54,7 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
       Target target,
       EgressPolicy policy,
       boolean hasKeptData,
+      AtomicBoolean hasLostWrite,
       BooleanSupplier hasStateOnHost) {
 
     this.loop = loop;
@@ -62,7 +64,8 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
 
     Egress egress = new Egress(policy, loop::now);
     application =
-        new MadeUpApplication(stack, loop, egress, stack.seed() + loop.now(), hasKeptData);
+        new MadeUpApplication(
+            stack, loop, egress, stack.seed() + loop.now(), hasKeptData, hasLostWrite);
     containers = new MadeUpContainers(stack, loop, services, application, egress, hasStateOnHost);
   }
 

@@ -38,6 +38,8 @@ public record MadeUpStack(
     FAILS,
     /** Its tests cannot judge it. */
     NO_VERDICT,
+    /** It does harm that no repeat shows again. */
+    UNCONFIRMED,
     /** Its action tries nothing. */
     IN_VAIN,
     FLAKY
@@ -84,6 +86,12 @@ public record MadeUpStack(
     DOUBLES_ITEMS(Truth.FAILS),
     /** A run of the tests that fails leaves data on which all later runs fail. */
     TESTS_LEAVE_DATA(Truth.NO_VERDICT),
+    /** The same, but the data is in the memory of api, so that a restart helps. */
+    TESTS_LEAVE_STATE(Truth.NO_VERDICT),
+    /** A kill of db makes api refuse all requests until its restart, whatever the tests do. */
+    REFUSES_AFTER_KILL(Truth.FAILS),
+    /** It confirms and loses a write whose call is broken, but only once in a search. */
+    LOSES_WRITE_ONCE(Truth.UNCONFIRMED),
     FLAKY_TESTS(Truth.FLAKY),
     /** A {@link MadeUpShop} without a flaw. */
     SHOP(Truth.SOUND),

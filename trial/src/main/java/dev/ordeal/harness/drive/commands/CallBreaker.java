@@ -3,6 +3,7 @@ package dev.ordeal.harness.drive.commands;
 import dev.ordeal.harness.recovery.BrokenCall;
 import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryRule;
 import dev.ordeal.harness.recovery.RunningCopy;
@@ -55,6 +56,7 @@ final class CallBreaker {
   private final CallerRestarts restarts;
   private final CallMap map;
   private final BreakCall step;
+  private final Patience patience;
   private final Duration effectLimit;
   private final Consumer<CopyEvent> events;
 
@@ -73,7 +75,7 @@ final class CallBreaker {
   /**
    * Prepares a step.
    *
-   * @param effectLimit how long the effect of a write may take; zero for a first look
+   * @param effectLimit how long the effect of a write may take
    */
   CallBreaker(
       RunningCopy copy,
@@ -81,6 +83,7 @@ final class CallBreaker {
       CallerRestarts restarts,
       CallMap map,
       BreakCall step,
+      Patience patience,
       Duration effectLimit,
       Consumer<CopyEvent> events) {
     this.events = events;
@@ -89,6 +92,7 @@ final class CallBreaker {
     this.restarts = restarts;
     this.map = map;
     this.step = step;
+    this.patience = patience;
     this.effectLimit = effectLimit;
   }
 
@@ -192,7 +196,7 @@ final class CallBreaker {
 
   private void breakInRuns() {
     boolean isByPosition = false;
-    for (int tries = effectLimit.isZero() ? MISSES : 2 * MISSES;
+    for (int tries = patience == Patience.FIRST_LOOK ? MISSES : 2 * MISSES;
         tries > 0 && hits() < step.runs();
         runs++) {
       RunRecorder.Ended ended = recorder.run(Optional.of(fault(target(isByPosition))));
@@ -265,7 +269,7 @@ final class CallBreaker {
       Optional<Answer> answer = recorder.resend(effect.read(), Exchange::isComplete).answer();
       answer.ifPresent(effect::add);
       long waited = copy.now() - since;
-      boolean isOverdue = waited >= Math.max(effectLimit.toNanos(), BETWEEN_READS_NANOS);
+      boolean isOverdue = waited >= effectLimit.toNanos();
       if (effect.isExplained() || (isOverdue && (effect.persists() || answer.isEmpty()))) {
         return;
       }

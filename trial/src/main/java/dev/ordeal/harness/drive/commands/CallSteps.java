@@ -6,6 +6,7 @@ import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.ControlRule;
 import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
+import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.harness.recovery.RunningCopy;
@@ -104,9 +105,14 @@ final class CallSteps {
     }
   }
 
-  void take(WalkStep.BreakCall step, Duration effectLimit, Consumer<CopyEvent> events) {
+  void take(
+      WalkStep.BreakCall step,
+      Patience patience,
+      Duration effectLimit,
+      Consumer<CopyEvent> events) {
     CallBreaker breaker =
-        new CallBreaker(copy, recorder, restarts, map.orElseThrow(), step, effectLimit, events);
+        new CallBreaker(
+            copy, recorder, restarts, map.orElseThrow(), step, patience, effectLimit, events);
     latest = Optional.of(breaker);
     isJudged = false;
     breaker.breakCall();

@@ -222,12 +222,7 @@ final class RecoveryCheck {
       }
       case WalkStep.BreakCall broken -> {
         items.filter(any -> brokenCall().isEmpty()).ifPresent(ItemClients::forget);
-        calls
-            .orElseThrow()
-            .take(
-                broken,
-                patience == Patience.FIRST_LOOK ? Duration.ZERO : limit(),
-                coordinator::tell);
+        calls.orElseThrow().take(broken, patience, limit(), coordinator::tell);
       }
       case WalkStep.Act act -> {
         Observation command = runs.act(act.name());

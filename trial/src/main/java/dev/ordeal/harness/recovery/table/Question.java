@@ -395,7 +395,7 @@ public final class Question {
     if (first.job().patience() != Patience.FIRST_LOOK) {
       return again.result().contradicts(first.result(), limit);
     }
-    // A first look waits only briefly for a write, and Docker is slow to restart a service that
+    // A first look waits only briefly for the tests, and Docker is slow to restart a service that
     // keeps crashing.
     boolean isStuck =
         first.outcome() == Outcome.BROKEN || first.result().otherCause() == OtherCause.LEFTOVERS;
@@ -404,7 +404,7 @@ public final class Question {
             ? again.outcome() == Outcome.RECOVERED_AFTER_CRASH
                 || 2 * again.result().millis()
                     > Math.max(first.result().millis(), Baseline.SLACK.toMillis() / 2)
-            : first.outcome() == Outcome.LOST || first.outcome() == Outcome.UNCLEAR;
+            : first.outcome() == Outcome.UNCLEAR;
     return again.isPass() && !(again.tookEffect() && isExplained);
   }
 
