@@ -21,8 +21,6 @@ import java.util.zip.Deflater;
 /**
  * Writes the jar from which a JVM loads the simulator before all other classes, since both the JDK
  * and the simulated programs call it.
- *
- * <p>This type is internal.
  */
 public final class AgentJar {
   private static final String AGENT = "dev.ordeal.simulator.agent.Agent";

@@ -3,11 +3,7 @@ package dev.ordeal.simulator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A kind of processor on which Linux programs can be simulated.
- *
- * <p>This type is internal.
- */
+/** A kind of processor on which Linux programs can be simulated. */
 public enum Architecture {
   AMD64("amd64", "x86_64"),
   ARM64("arm64", "aarch64");

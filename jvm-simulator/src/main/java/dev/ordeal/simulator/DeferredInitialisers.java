@@ -40,8 +40,6 @@ import org.objectweb.asm.Type;
  * simulated thread can wait within a class initialiser, so such an initialiser becomes an ordinary
  * method. The class's constructors and static methods call it, and so does code that uses its
  * fields.
- *
- * <p>This type is internal.
  */
 public final class DeferredInitialisers {
   private static final String BODY = "$deferred$clinit";

@@ -18,8 +18,6 @@ import java.util.Optional;
  *
  * <p>The script runs alone in a simulation with a fixed seed, so the result does not depend on
  * which trial has asked for it.
- *
- * <p>This type is internal.
  */
 public final class FirstBoot {
   /** The script starts this long before the trial, so that nothing it writes is dated later. */

@@ -8,8 +8,6 @@ import java.util.jar.Manifest;
 /**
  * A container's Java program, as the JVM simulator starts it.
  *
- * <p>This type is internal.
- *
  * @param defaults the system properties that its own JVM would set
  * @param properties those given with {@code -D}
  * @param security the security properties of its image

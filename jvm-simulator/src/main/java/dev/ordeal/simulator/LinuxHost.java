@@ -19,8 +19,6 @@ import java.util.function.IntConsumer;
 
 /**
  * The container and the users of a host's Linux programs. Paths are those that the container sees.
- *
- * <p>This type is internal.
  */
 public record LinuxHost(Host host) {
   /**

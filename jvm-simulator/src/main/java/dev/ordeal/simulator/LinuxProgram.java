@@ -11,8 +11,6 @@ import java.util.Optional;
  * A Linux program for a {@link Host}. It starts in the folder of the host's disk, and all its
  * processes end with the first one.
  *
- * <p>This type is API.
- *
  * @param command the program and its arguments; a name without a slash is looked up in the {@code
  *     PATH} of {@code environment}
  * @param environment its variables, besides a few fixed ones; it inherits none

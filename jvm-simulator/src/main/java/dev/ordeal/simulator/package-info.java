@@ -4,7 +4,5 @@
  *
  * <p>{@link dev.ordeal.simulator.SimulatorJvm} starts a JVM that can do this; in it, {@link
  * dev.ordeal.simulator.Simulation} is the way in.
- *
- * <p>This package is API.
  */
 package dev.ordeal.simulator;

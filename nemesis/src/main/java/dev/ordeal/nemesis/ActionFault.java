@@ -10,8 +10,6 @@ import java.util.random.RandomGenerator;
  * Names the {@link OperatorAction}s that a walk may take. Only a walk can choose them, since their
  * order matters.
  *
- * <p>This type is API.
- *
  * @param kind one of {@link #KINDS} or the name of a task; empty for all that the target offers
  */
 public record ActionFault(Optional<String> kind) implements Fault {

@@ -8,8 +8,6 @@ import java.util.random.RandomGenerator;
 /**
  * A fault that hits one node of a given list, such as {@code kill:n1} or {@code kill:shop}.
  *
- * <p>This type is API.
- *
  * @param fault the variant {@code one} of its family
  * @param nodes the nodes from which the victim is drawn
  */

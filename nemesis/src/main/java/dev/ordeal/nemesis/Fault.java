@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis;
 
-import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -42,29 +41,8 @@ public interface Fault {
         "the fault '%s' has no variants, so no '%s'".formatted(family(), variant));
   }
 
-  /** Chooses the victims; every draw comes from {@code random}. Every fault must implement it. */
-  @SuppressWarnings("deprecation")
-  default FaultInjection choose(FaultContext context, RandomGenerator random) {
-    try {
-      Method aim = getClass().getMethod("aim", Aim.class, RandomGenerator.class);
-      if (aim.getDeclaringClass().equals(Fault.class)) {
-        throw new IllegalStateException("the fault '%s' must implement choose".formatted(family()));
-      }
-    } catch (NoSuchMethodException e) {
-      throw new LinkageError("every fault has aim", e);
-    }
-    return aim(new Aim(context.nodes(), context.leaders(), context.previous()), random);
-  }
-
-  /**
-   * Chooses the victims.
-   *
-   * @deprecated use {@link #choose}
-   */
-  @Deprecated
-  default Strike aim(Aim aim, RandomGenerator random) {
-    return InjectionAsStrike.of(choose(aim.context(), random));
-  }
+  /** Chooses the victims; every draw comes from {@code random}. */
+  FaultInjection choose(FaultContext context, RandomGenerator random);
 
   /**
    * Returns an injection of this family again, as a history or a scenario recorded it.

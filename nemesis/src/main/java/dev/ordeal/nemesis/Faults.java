@@ -53,12 +53,6 @@ public record Faults(List<Fault> known) {
   public static Faults load() {
     List<Fault> known = new ArrayList<>(BUILT_IN.known);
     for (Fault added : ServiceLoader.load(Fault.class)) {
-      // Earlier releases allowed these names.
-      for (Fault newer : List.of(RESET, ActionFault.ALL)) {
-        if (added.family().equals(newer.family())) {
-          known.remove(newer);
-        }
-      }
       for (Fault other : known) {
         if (other.family().equals(added.family())) {
           throw new IllegalArgumentException(

@@ -1,15 +1,7 @@
 package dev.ordeal.nemesis;
 
 /** The next step of a schedule. */
-@SuppressWarnings("deprecation")
-public sealed interface NemesisStep
-    permits NemesisStep.Begin,
-        NemesisStep.Repeat,
-        NemesisStep.End,
-        NemesisStep.Later,
-        NemesisStep.Done,
-        Turn {
-
+public sealed interface NemesisStep {
   /** The step of a schedule that is finished. */
   Done DONE = new Done();
 
@@ -24,18 +16,7 @@ public sealed interface NemesisStep
    * @param rest the schedule that follows
    */
   record Begin(int number, Fault fault, long seed, boolean follows, Schedule rest)
-      implements NemesisStep, Turn {
-    /**
-     * Returns the number of the injection.
-     *
-     * @deprecated use {@link #number}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public int strike() {
-      return number();
-    }
-  }
+      implements NemesisStep {}
 
   /**
    * Inject a fault whose victims are known, as in a recorded trial.
@@ -44,28 +25,7 @@ public sealed interface NemesisStep
    * @param injection the fault and its victims
    * @param rest the schedule that follows
    */
-  record Repeat(int number, FaultInjection injection, Schedule rest) implements NemesisStep, Turn {
-    /**
-     * Returns the number of the injection.
-     *
-     * @deprecated use {@link #number}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public int strike() {
-      return number();
-    }
-
-    /**
-     * Returns the fault and its victims.
-     *
-     * @deprecated use {@link #injection}
-     */
-    @Deprecated
-    public Strike what() {
-      return InjectionAsStrike.of(injection);
-    }
-  }
+  record Repeat(int number, FaultInjection injection, Schedule rest) implements NemesisStep {}
 
   /**
    * End a fault now.
@@ -73,18 +33,7 @@ public sealed interface NemesisStep
    * @param number the injection to end
    * @param rest the schedule that follows
    */
-  record End(int number, Schedule rest) implements NemesisStep, Turn {
-    /**
-     * Returns the number of the injection.
-     *
-     * @deprecated use {@link #number}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public int strike() {
-      return number();
-    }
-  }
+  record End(int number, Schedule rest) implements NemesisStep {}
 
   /**
    * Do nothing now and ask again at the given time.
@@ -92,8 +41,8 @@ public sealed interface NemesisStep
    * @param atNanos when to ask again
    * @param rest the schedule to ask then
    */
-  record Later(long atNanos, Schedule rest) implements NemesisStep, Turn {}
+  record Later(long atNanos, Schedule rest) implements NemesisStep {}
 
   /** The schedule is finished; the runner heals the faults that are still in force. */
-  record Done() implements NemesisStep, Turn {}
+  record Done() implements NemesisStep {}
 }

@@ -10,8 +10,6 @@ import java.util.concurrent.CompletionStage;
 /**
  * One thing that an operator does to a node. A history records it like a fault.
  *
- * <p>This type is API.
- *
  * @param kind its variant of {@link ActionFault}; for maintenance, the name of the task
  */
 public record OperatorAction(Verb verb, String kind, String node) implements FaultInjection {

@@ -4,7 +4,5 @@
  * dev.ordeal.nemesis.Fault}, {@link dev.ordeal.nemesis.FaultInjection}, {@link
  * dev.ordeal.nemesis.Schedule}. Faults and schedules are pure values; how a fault is carried out is
  * the environment's business.
- *
- * <p>This package is API.
  */
 package dev.ordeal.nemesis;

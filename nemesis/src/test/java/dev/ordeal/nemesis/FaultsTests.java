@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
@@ -359,7 +360,7 @@ class FaultsTests {
     }
   }
 
-  /** A user's fault from before the built-in one. */
+  /** A user's fault with the name of a built-in one. */
   public static final class OwnReset implements Fault {
     @Override
     public String family() {
@@ -372,13 +373,18 @@ class FaultsTests {
     }
 
     @Override
+    public FaultInjection choose(FaultContext context, RandomGenerator random) {
+      throw new AssertionError("it is never loaded");
+    }
+
+    @Override
     public Set<Capability> needs() {
       return Set.of();
     }
   }
 
   @Test
-  void a_fault_named_reset_takes_the_place_of_the_built_in_one(@TempDir Path classes)
+  void a_fault_with_the_name_of_a_built_in_one_is_refused(@TempDir Path classes)
       throws IOException {
     Path services = Files.createDirectories(classes.resolve("META-INF/services"));
     Files.writeString(services.resolve(Fault.class.getName()), OwnReset.class.getName());
@@ -386,7 +392,7 @@ class FaultsTests {
 
     try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, before)) {
       Thread.currentThread().setContextClassLoader(loader);
-      assertThat(Faults.load().family("reset")).isInstanceOf(OwnReset.class);
+      assertThatThrownBy(Faults::load).hasMessageContaining("two faults are named 'reset'");
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }

@@ -81,33 +81,6 @@ public record Counterexample(
     places = List.copyOf(places);
   }
 
-  /**
-   * Makes a counterexample whose anomaly has only a headline.
-   *
-   * @deprecated use the constructor that takes an {@link Anomaly}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Counterexample(
-      String key,
-      String headline,
-      String words,
-      Call unplaced,
-      List<Call> around,
-      List<PossibleState> possibleStates,
-      List<Call> longestPrefix,
-      List<Place> places) {
-    this(
-        key,
-        new Anomaly(Anomaly.NOT_LINEARIZABLE, headline, List.of()),
-        words,
-        unplaced,
-        around,
-        possibleStates,
-        longestPrefix,
-        places);
-  }
-
   /** Makes a counterexample without linearization points. */
   Counterexample(
       String key,

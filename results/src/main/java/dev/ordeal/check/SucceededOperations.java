@@ -14,8 +14,6 @@ import java.util.stream.IntStream;
 /**
  * Counts the operations of clients that succeeded. Without them, a valid history proves nothing,
  * whatever the checker, so every checker passes its verdict through {@link #proven}.
- *
- * <p>This type is API.
  */
 public final class SucceededOperations {
   static final String NONE = "No operation succeeded, so the history proves nothing.";

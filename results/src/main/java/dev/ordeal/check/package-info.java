@@ -14,7 +14,5 @@
  * <p>The packages {@code calls}, {@code explain}, {@code search}, {@code register} and {@code
  * monitor} are internal: their public classes are public only for this package and may change at
  * any time.
- *
- * <p>This package is API.
  */
 package dev.ordeal.check;

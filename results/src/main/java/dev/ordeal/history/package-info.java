@@ -4,7 +4,5 @@
  * dev.ordeal.history.Event}, {@link dev.ordeal.history.History}, {@link
  * dev.ordeal.history.Histories}; {@link dev.ordeal.history.Calls} is how checkers look at many
  * calls without an object for each. Nothing here judges.
- *
- * <p>This package is API.
  */
 package dev.ordeal.history;

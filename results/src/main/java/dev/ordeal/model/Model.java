@@ -112,37 +112,15 @@ public interface Model<S> {
    * relies on it; {@link StateReduction#none} is always right.
    */
   default StateReduction<S> reduction(Collection<Action> known) {
-    return foresight(known);
+    return StateReduction.none();
   }
 
   /**
    * Does the same for a model that can also make use of the actions with an unknown outcome. The
    * checker calls this one.
    */
-  @SuppressWarnings("deprecation")
   default StateReduction<S> reduction(Collection<Action> known, Collection<Action> unknown) {
-    Foresight<S> foresight = foresight(known, unknown);
-    return foresight instanceof NoForesight ? reduction(known) : foresight;
-  }
-
-  /**
-   * Returns what can be told from the known actions.
-   *
-   * @deprecated use {@link #reduction(Collection)}
-   */
-  @Deprecated
-  default Foresight<S> foresight(Collection<Action> known) {
-    return Foresight.none();
-  }
-
-  /**
-   * Does the same with the actions whose outcome is unknown.
-   *
-   * @deprecated use {@link #reduction(Collection, Collection)}
-   */
-  @Deprecated
-  default Foresight<S> foresight(Collection<Action> known, Collection<Action> unknown) {
-    return foresight(known);
+    return reduction(known);
   }
 
   /** Returns a state in words, to stand behind "the register held". */

@@ -79,17 +79,6 @@ public final class Models {
   }
 
   /**
-   * Returns the operations of a model in a few words.
-   *
-   * @deprecated use {@link #operations}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static String words(String name) {
-    return operations(name);
-  }
-
-  /**
    * Returns the model with this name, or of the class with this full name.
    *
    * @throws IllegalArgumentException if no model has this name; the message lists the names

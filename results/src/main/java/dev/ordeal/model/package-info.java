@@ -3,7 +3,5 @@
  * {@link dev.ordeal.model.Model}, {@link dev.ordeal.model.Action}, {@link
  * dev.ordeal.model.CasRegister}. A model knows nothing of time, processes or concurrency; these are
  * the checker's.
- *
- * <p>This package is API.
  */
 package dev.ordeal.model;

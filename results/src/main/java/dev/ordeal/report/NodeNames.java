@@ -15,8 +15,6 @@ import java.util.regex.Pattern;
  * The names that messages and pages give the nodes of a Compose file, such as {@code worker} for
  * n3. Histories, folders and the causes of failures keep n3, so that they match those of earlier
  * releases.
- *
- * <p>This type is internal.
  */
 public record NodeNames(Map<String, String> byNode) {
   public static final NodeNames NONE = new NodeNames(Map.of());

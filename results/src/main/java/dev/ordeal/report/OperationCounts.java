@@ -16,7 +16,6 @@ import java.util.OptionalDouble;
  * @param okRate the share of successful operations, or nothing without operations
  * @param answeredRate the share of operations that were successful or refused
  */
-@SuppressWarnings("deprecation")
 public record OperationCounts(
     long ok,
     long refused,
@@ -24,8 +23,7 @@ public record OperationCounts(
     long info,
     long nanos,
     OptionalDouble okRate,
-    OptionalDouble answeredRate)
-    implements Tally {
+    OptionalDouble answeredRate) {
 
   /** Takes the rates from the counts alone. */
   public OperationCounts(long ok, long refused, long fail, long info, long nanos) {
@@ -40,13 +38,11 @@ public record OperationCounts(
   }
 
   /** Returns the number of all operations. */
-  @Override
   public long operations() {
     return ok + refused + fail + info;
   }
 
   /** Returns the successful operations per second, or nothing for an empty period. */
-  @Override
   public OptionalDouble okPerSecond() {
     return nanos <= 0 ? OptionalDouble.empty() : OptionalDouble.of(ok * 1e9 / nanos);
   }
@@ -64,17 +60,5 @@ public record OperationCounts(
 
   private static OptionalDouble share(long part, long all) {
     return all == 0 ? OptionalDouble.empty() : OptionalDouble.of((double) part / all);
-  }
-
-  /**
-   * Returns the number of operations that the present state did not allow.
-   *
-   * @deprecated use {@link #refused}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  @Override
-  public long casMismatch() {
-    return refused();
   }
 }

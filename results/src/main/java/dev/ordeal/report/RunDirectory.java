@@ -13,8 +13,6 @@ import java.util.Optional;
 /**
  * The directory of a run: the names of its files, and atomic writes of the small ones.
  *
- * <p>This type is API.
- *
  * @param path the directory
  * @param trialName the name of the trial, which is the name of the parent directory
  * @param started the start of the run in milliseconds, which is the name of the directory
@@ -68,17 +66,6 @@ public record RunDirectory(Path path, String trialName, Instant started) {
   /** The clock at the start of the trial and the leaders over time, one JSON object per line. */
   public Path events() {
     return path.resolve("moments.jsonl");
-  }
-
-  /**
-   * When the trial began, and who led.
-   *
-   * @deprecated use {@link #events}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Path moments() {
-    return events();
   }
 
   /** The messages between simulated nodes that led to a violation. */

@@ -53,15 +53,4 @@ public record RunSummary(
   public String id() {
     return run.trialName() + "/" + run.path().getFileName();
   }
-
-  /**
-   * Returns what cannot be read, in sentences.
-   *
-   * @deprecated use {@link #problems}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public List<String> troubles() {
-    return problems();
-  }
 }

@@ -3,7 +3,5 @@
  * dev.ordeal.report.RunStore}, {@link dev.ordeal.report.RunDirectory}, {@link
  * dev.ordeal.report.Availability}. The HTML report is in {@link dev.ordeal.report.page}. These
  * packages read verdicts and never change them.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.report;

@@ -1,7 +1,5 @@
 /**
  * The built-in targets for systems of others, with one package below this one for each system. They
  * use only what a target in a user's jar can use.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.target;

@@ -4,7 +4,5 @@
  * <p>Read first: {@link dev.ordeal.node.Main} (command line and exit codes), {@link
  * dev.ordeal.node.config.NodeConfig} (the configuration file) and {@link
  * dev.ordeal.node.server.NodeServer} (how the parts fit together).
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node;

@@ -452,19 +452,6 @@ public final class Trial implements Cloneable {
     return run(TrialLifecycle.scripted(plan, script, listener), listener);
   }
 
-  /**
-   * Runs a plan with given operations and faults.
-   *
-   * @deprecated use {@link #run(TrialPlan, TrialScript, TrialListener)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static TrialResult run(TrialPlan plan, Conduct conduct, TrialListener listener)
-      throws TrialException {
-    return run(
-        plan, new TrialScript(conduct.workload(), conduct.schedule(), conduct.heal()), listener);
-  }
-
   private static TrialResult run(TrialLifecycle trial, TrialListener listener)
       throws TrialException {
     TrialResult result = trial.run();

@@ -7,7 +7,6 @@ import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.report.RunStore;
@@ -107,38 +106,5 @@ public record TrialPlan(
   /** Returns the nodes' names, in order. */
   public List<String> nodeNames() {
     return target.nodeNames(nodes);
-  }
-
-  /**
-   * Returns the workload's name.
-   *
-   * @deprecated use {@link #workload}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public String workloadName() {
-    return workload().name();
-  }
-
-  /**
-   * Returns the faults that the nemesis draws from.
-   *
-   * @deprecated use {@link #nemesis}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public List<Fault> faults() {
-    return nemesis().faults();
-  }
-
-  /**
-   * Returns the faults as on the command line.
-   *
-   * @deprecated use {@link #nemesis}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public String faultSpec() {
-    return nemesis().text();
   }
 }

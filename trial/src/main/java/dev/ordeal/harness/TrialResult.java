@@ -2,7 +2,6 @@ package dev.ordeal.harness;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.environment.Sighting;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
@@ -64,17 +63,5 @@ public record TrialResult(
    */
   public String account() {
     return FailureMessage.of(this);
-  }
-
-  /**
-   * Returns the first violation of each invariant.
-   *
-   * @deprecated use {@link #violations}
-   */
-  @Deprecated
-  public List<Sighting> sightings() {
-    return violations.stream()
-        .map(each -> new Sighting(each.violation(), each.timeNanos(), each.event()))
-        .toList();
   }
 }

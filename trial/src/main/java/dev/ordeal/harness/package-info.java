@@ -1,7 +1,5 @@
 /**
  * The controller: binds target, environment, workload and nemesis into a trial, runs it in a single
  * thread over a scheduler, and returns the verdict.
- *
- * <p>This package is API.
  */
 package dev.ordeal.harness;

@@ -19,8 +19,7 @@ import java.util.SplittableRandom;
  * @param settings how many keys and operations, which values are written, and whether reads may be
  *     stale
  */
-@SuppressWarnings("deprecation")
-public record RegisterWorkload(Settings settings) implements WorkloadPlan, RegisterOptions {
+public record RegisterWorkload(Settings settings) implements WorkloadPlan {
 
   /** The name on the command line. */
   public static final String NAME = "register";
@@ -77,24 +76,20 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan, Regis
         Settings.of(Keys.IN_USE, Keys.OPERATIONS, VALUES, STALE, DELETES, OVERWRITES, VALUE_BYTES));
   }
 
-  @Override
   public int keys() {
     return settings.get(Keys.IN_USE);
   }
 
   /** Returns this workload with another number of keys in use at a time. */
-  @Override
   public RegisterWorkload keys(int keys) {
     return with(settings.with(Keys.IN_USE, keys));
   }
 
-  @Override
   public int operationsPerKey() {
     return settings.get(Keys.OPERATIONS);
   }
 
   /** Returns this workload with another number of operations per key. */
-  @Override
   public RegisterWorkload operationsPerKey(int operations) {
     return with(settings.with(Keys.OPERATIONS, operations));
   }
@@ -102,56 +97,6 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan, Regis
   /** Returns this workload with other values written. */
   public RegisterWorkload values(Values values) {
     return with(settings.with(VALUES, values));
-  }
-
-  /**
-   * Returns this workload with other values written.
-   *
-   * @deprecated use {@link #values(Values)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  @Override
-  public RegisterWorkload values(RegisterOptions.Values values) {
-    return values(Values.valueOf(values.name()));
-  }
-
-  /**
-   * Returns which values are written.
-   *
-   * @deprecated use {@link #settings}
-   */
-  @Deprecated
-  @Override
-  public RegisterOptions.Values values() {
-    return RegisterOptions.Values.valueOf(settings.get(VALUES).name());
-  }
-
-  /**
-   * Returns the settings as JSON.
-   *
-   * @deprecated use {@link #settings}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  @Override
-  public Map<String, Object> options() {
-    return Map.of(
-        "keys", keys(), "operationsPerKey", operationsPerKey(), "values", values().word());
-  }
-
-  /**
-   * Makes the workload with another checker.
-   *
-   * @deprecated use {@link #draw(long)}, and give its generators to a new {@link Workload}
-   */
-  @Deprecated
-  public static Workload of(RegisterOptions options, Checker checker, long seed) {
-    return new RegisterWorkload()
-        .keys(options.keys())
-        .operationsPerKey(options.operationsPerKey())
-        .values(options.values())
-        .draw(seed, checker);
   }
 
   @Override

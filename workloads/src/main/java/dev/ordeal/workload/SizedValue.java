@@ -11,8 +11,6 @@ import java.util.regex.Pattern;
  * A long text that a client writes. Histories and scenarios hold only its name, such as {@code
  * 7:5000B}.
  *
- * <p>This type is API.
- *
  * @param number tells it from the other values of its key
  * @param bytes its length; the text is never shorter than its name
  */

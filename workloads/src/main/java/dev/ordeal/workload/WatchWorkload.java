@@ -10,8 +10,6 @@ import java.util.SplittableRandom;
  * Changes one key and watches it. {@code change} writes a number, or deletes the key if it has
  * none, and returns the revision, or null if there was nothing to delete. {@code watch} takes the
  * last revision that its client knows, and returns a {@link Watched}.
- *
- * <p>This type is API.
  */
 public record WatchWorkload() implements WorkloadPlan {
   /** The name on the command line, and of the function. */

@@ -10,8 +10,6 @@ import java.util.TreeMap;
  * What a client of {@link WatchWorkload} was told: these are all changes with a revision above
  * {@code after} and up to {@code upTo}.
  *
- * <p>This type is API.
- *
  * @param after the operation's argument, or a later revision if the system has said that it skips
  *     changes
  * @param changes in the order in which they came

@@ -1,7 +1,6 @@
 package dev.ordeal.workload;
 
 import dev.ordeal.workload.settings.Settings;
-import java.util.Map;
 
 /**
  * Says what clients will do, and who judges it, before a seed has decided any draw. The same plan
@@ -37,15 +36,5 @@ public interface WorkloadPlan {
   default WorkloadPlan with(Settings chosen) {
     settings().requireUnchanged(chosen, "workload " + name());
     return this;
-  }
-
-  /**
-   * Returns what shapes a workload without settings, as JSON, to be kept with a trial.
-   *
-   * @deprecated use {@link #settings}
-   */
-  @Deprecated
-  default Map<String, Object> options() {
-    return Map.of();
   }
 }

@@ -3,7 +3,5 @@
  * generator to the checker that judges what came of it. Read first: {@link
  * dev.ordeal.workload.Generator}, {@link dev.ordeal.workload.Client}, {@link
  * dev.ordeal.workload.Workload}. Generators are pure values: no clock, no global random.
- *
- * <p>This package is API.
  */
 package dev.ordeal.workload;

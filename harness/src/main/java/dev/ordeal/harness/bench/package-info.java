@@ -4,7 +4,5 @@
  * dev.ordeal.harness.bench.BenchmarkRun}s, and {@link dev.ordeal.harness.bench.Trend} compares
  * them. The benchmark of the search runs a {@code MeasuredSearch} for each {@link
  * dev.ordeal.harness.bench.SearchRow}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.bench;

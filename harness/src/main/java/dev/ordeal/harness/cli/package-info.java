@@ -2,7 +2,5 @@
  * The command line {@code ordeal}: one class a command, picocli behind all of them. Read first:
  * {@link dev.ordeal.harness.cli.Ordeal}. Whatever goes wrong is one line on standard error and an
  * exit code of {@link dev.ordeal.harness.cli.ExitCode}, never a stack trace.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.cli;

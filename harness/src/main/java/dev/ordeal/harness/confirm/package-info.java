@@ -3,7 +3,5 @@
  * and in other versions ({@link dev.ordeal.harness.confirm.VersionSweep}). A {@code ReplayPlan}
  * finds out what the simulation did and waited for, and a {@code RealReplay} replays that on real
  * nodes.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.confirm;

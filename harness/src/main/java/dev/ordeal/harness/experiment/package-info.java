@@ -1,7 +1,5 @@
 /**
  * Experiments: repeated trials with faults at fixed times that test a hypothesis about a system's
  * steady state. Read first: {@link dev.ordeal.harness.experiment.Experiment}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.experiment;

@@ -28,8 +28,6 @@ import javax.xml.stream.XMLStreamWriter;
  * Writes the result of a nightly run or a search as JUnit XML for CI systems. An invalid trial is a
  * failure, and a harness error or an unknown verdict is an error. Trials that did not run are
  * skipped.
- *
- * <p>This type is internal.
  */
 public final class JunitXml {
   /** Ant's schema allows no zone and no fraction. */

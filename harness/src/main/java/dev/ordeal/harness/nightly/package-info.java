@@ -2,7 +2,5 @@
  * Nightly runs: a matrix of trials under a time budget, split over machines, with the failures of
  * earlier runs first and a comparison of the results with those runs. Read first: {@link
  * dev.ordeal.harness.nightly.Nightly}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.nightly;

@@ -4,7 +4,5 @@
  * the build compiles into this package. Each template renders one record from here. The packages
  * that know runs, nights and experiments fill these records, so this package depends on none of
  * them.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.pages;

@@ -3,7 +3,5 @@
  * first: {@link dev.ordeal.harness.serve.RunStoreServer}, then {@code Routes}. The server only
  * reads. Files may be damaged, and requests may come from a foreign web page: {@code HostCheck},
  * {@code UrlPath} and {@code StoredFile} reject everything unsafe.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.serve;

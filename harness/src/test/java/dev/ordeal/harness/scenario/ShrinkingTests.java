@@ -52,11 +52,21 @@ class ShrinkingTests {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void what_is_left_shows_the_same_failure_and_needs_all_that_is_left() throws Exception {
     Scenario failing = firstFailing();
 
-    Scenario shrunk = Shrinking.of(failing, 3_000, () -> false, new TrialSimulator());
+    Scenario shrunk;
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      RunOutcome outcome = RunOutcome.of(failing.plan(), RunOutcome.Runner.of(failing, simulator));
+      shrunk =
+          Shrinker.run(
+                  CandidateRunner.Failing.of(failing, outcome),
+                  new Shrinker.Limits(3_000, () -> false, 2),
+                  simulator,
+                  each -> {})
+              .best()
+              .scenario();
+    }
 
     assertThat(failure(shrunk)).isEqualTo(failing.expected());
     assertThat(shrunk.length()).isLessThanOrEqualTo(8);

@@ -199,14 +199,20 @@ class WalkTests {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void a_failure_shrinks_to_a_few_steps_that_still_show_it() throws Exception {
     for (long seed = 1; seed <= 50; seed++) {
       TrialPlan plan = walk(seed).target(new PaxosTarget().planted("M09")).plan();
       SimulatedTrial run = SimulatedTrial.of(plan);
       if (Failure.of(run).isPresent() && run.course().steps().size() > 30) {
         try (TrialSimulator simulator = new TrialSimulator()) {
-          List<Scenario> failing = StepShrinking.of(plan, run, () -> false, simulator);
+          RunOutcome outcome = RunOutcome.of(plan, run);
+          List<Scenario> failing =
+              Shrinker.run(
+                      CandidateRunner.Failing.of(outcome.scenario(), outcome),
+                      new Shrinker.Limits(Integer.MAX_VALUE, () -> false, 1),
+                      simulator,
+                      each -> {})
+                  .failing();
           Scenario shortest = failing.get(failing.size() - 1);
 
           assertThat(shortest.steps()).hasSizeLessThan(8);

@@ -1,6 +1,2 @@
-/**
- * Rewrites classes as the JVM loads them, so that they call {@code dev.ordeal.simulator.hook}.
- *
- * <p>This package is internal.
- */
+/** Rewrites classes as the JVM loads them, so that they call {@code dev.ordeal.simulator.hook}. */
 package dev.ordeal.simulator.agent;

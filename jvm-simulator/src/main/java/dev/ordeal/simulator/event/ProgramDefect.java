@@ -3,19 +3,13 @@ package dev.ordeal.simulator.event;
 /**
  * Something that has gone wrong within a simulated program, whatever its clients see.
  *
- * <p>This type is API.
- *
  * @param host the name of the program's host
  * @param kind what has gone wrong
  * @param atNanos the virtual time at which it began
  * @param sentence says it, with the threads and their places in the code
  */
 public record ProgramDefect(String host, Kind kind, long atNanos, String sentence) {
-  /**
-   * What has gone wrong.
-   *
-   * <p>This type is API.
-   */
+  /** What has gone wrong. */
   public enum Kind {
     /** Threads wait without a time-out for locks that each other hold. */
     DEADLOCK,

@@ -5,8 +5,6 @@ import java.util.Optional;
 /**
  * A thread of a simulated program is about to do something, or has just done it.
  *
- * <p>This type is API.
- *
  * @param host the name of the program's host
  * @param after whether it is done; what fails has no such event
  * @param kind what the thread does
@@ -21,11 +19,7 @@ public record ProgramEvent(
     this(host, after, kind, subject, Optional.empty());
   }
 
-  /**
-   * What a thread does.
-   *
-   * <p>This type is API.
-   */
+  /** What a thread does. */
   public enum Kind {
     /** It forces a file or a folder to the disk. */
     FSYNC,

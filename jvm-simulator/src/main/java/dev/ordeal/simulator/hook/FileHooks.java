@@ -17,9 +17,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
-import java.nio.file.spi.FileSystemProvider;
 import java.util.Arrays;
-import java.util.Set;
 
 /** Files: a process keeps no locks after its end, and a host knows what was forced to its disk. */
 public final class FileHooks {
@@ -137,78 +135,4 @@ public final class FileHooks {
 
   // ---- kept because a release had them public; the simulator does not call them
 
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void openOutput(FileOutputStream stream, String path) {}
-
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void openPath(FileSystemProvider provider, Path path, Set<?> options) {}
-
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void openRandom(RandomAccessFile file, String path, int mode) {}
-
-  /**
-   * Forces a channel's file; returns false if the caller is not simulated.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static boolean forceChannel(FileChannel channel) throws IOException {
-    return Running.process() != null && forceWhole(descriptor(channel), true);
-  }
-
-  /**
-   * Forces a file, and returns the same descriptor.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static FileDescriptor forceFirst(FileDescriptor descriptor) throws IOException {
-    forceWhole(descriptor, true);
-    return descriptor;
-  }
-
-  /**
-   * Throws if the disk is full.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void checkSpace() throws IOException {
-    if (Running.process() != null) {
-      Running.process().disk().trouble().checkSpace();
-    }
-  }
-
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void openedChannel(
-      FileDescriptor descriptor, String path, boolean readable, boolean writable, boolean sync)
-      throws IOException {}
-
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void openedFile(FileDescriptor descriptor) throws IOException {}
 }

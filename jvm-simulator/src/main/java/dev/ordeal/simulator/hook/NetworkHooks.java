@@ -3,10 +3,7 @@ package dev.ordeal.simulator.hook;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.util.Enumeration;
 import java.util.stream.Stream;
 
 /** Names in the simulated network. */
@@ -64,102 +61,4 @@ public final class NetworkHooks {
 
   // ---- kept because a release had them public; the simulator does not call them
 
-  /**
-   * Asks the JDK.
-   *
-   * @deprecated call the JDK, which is simulated
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static InetAddress getLocalHost() throws UnknownHostException {
-    return InetAddress.getLocalHost();
-  }
-
-  /**
-   * Asks the JDK.
-   *
-   * @deprecated call the JDK, which is simulated
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Enumeration<NetworkInterface> getNetworkInterfaces() throws SocketException {
-    return NetworkInterface.getNetworkInterfaces();
-  }
-
-  /**
-   * Asks the JDK.
-   *
-   * @deprecated call the JDK, which is simulated
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static NetworkInterface getByInetAddress(InetAddress address) throws SocketException {
-    return NetworkInterface.getByInetAddress(address);
-  }
-
-  /**
-   * Delegates to the hook that replaced it.
-   *
-   * @deprecated use {@link InterfaceHooks#isUp}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static boolean isUp(NetworkInterface network) throws SocketException {
-    return InterfaceHooks.isUp(network);
-  }
-
-  /**
-   * Delegates to the hook that replaced it.
-   *
-   * @deprecated use {@link InterfaceHooks#isLoopback}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static boolean isLoopback(NetworkInterface network) throws SocketException {
-    return InterfaceHooks.isLoopback(network);
-  }
-
-  /**
-   * Delegates to the hook that replaced it.
-   *
-   * @deprecated use {@link InterfaceHooks#isPointToPoint}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static boolean isPointToPoint(NetworkInterface network) throws SocketException {
-    return InterfaceHooks.isPointToPoint(network);
-  }
-
-  /**
-   * Delegates to the hook that replaced it.
-   *
-   * @deprecated use {@link InterfaceHooks#supportsMulticast}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static boolean supportsMulticast(NetworkInterface network) throws SocketException {
-    return InterfaceHooks.supportsMulticast(network);
-  }
-
-  /**
-   * Delegates to the hook that replaced it.
-   *
-   * @deprecated use {@link InterfaceHooks#getMTU}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static int getMTU(NetworkInterface network) throws SocketException {
-    return InterfaceHooks.getMTU(network);
-  }
-
-  /**
-   * Delegates to the hook that replaced it.
-   *
-   * @deprecated use {@link InterfaceHooks#getHardwareAddress}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static byte[] getHardwareAddress(NetworkInterface network) throws SocketException {
-    return InterfaceHooks.getHardwareAddress(network);
-  }
 }

@@ -65,43 +65,4 @@ public final class Refusals {
 
   // ---- kept because a release had them public; the simulator does not call them
 
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void openAsynchronousSocket() {}
-
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void openDatagramSocket() {}
-
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void openPipe() {}
-
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void startProcess(ProcessBuilder builder) {}
-
-  /**
-   * Does nothing.
-   *
-   * @deprecated the simulator does not call this hook
-   */
-  @Deprecated
-  public static void watchFolders() {}
 }

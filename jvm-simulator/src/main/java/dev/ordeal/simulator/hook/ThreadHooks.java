@@ -335,25 +335,4 @@ public final class ThreadHooks {
 
   // ---- kept because a release had them public; the simulator does not call them
 
-  /**
-   * Asks the JDK.
-   *
-   * @deprecated call the JDK, which is simulated
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static void setDefaultUncaughtExceptionHandler(Thread.UncaughtExceptionHandler handler) {
-    Thread.setDefaultUncaughtExceptionHandler(handler);
-  }
-
-  /**
-   * Asks the JDK.
-   *
-   * @deprecated call the JDK, which is simulated
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Thread.UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
-    return Thread.getDefaultUncaughtExceptionHandler();
-  }
 }

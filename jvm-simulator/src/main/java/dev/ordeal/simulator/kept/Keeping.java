@@ -143,14 +143,4 @@ public final class Keeping {
       loop.report("classes cannot be kept: " + why);
     }
   }
-
-  /**
-   * Returns whether a process of the last {@link #run} got the classes of an earlier one.
-   *
-   * @deprecated use {@link #reusingHosts}
-   */
-  @Deprecated
-  public static boolean hasReused() {
-    return !REUSING.isEmpty();
-  }
 }

@@ -6,11 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * The users or the groups of the container that the calling Java thread is in.
- *
- * <p>This type is internal.
- */
+/** The users or the groups of the container that the calling Java thread is in. */
 public enum AccountFile {
   USERS("/etc/passwd"),
   GROUPS("/etc/group");

@@ -12,8 +12,6 @@ import java.util.Map;
 
 /**
  * What a stopped container has written, for a container with the same settings in any simulation.
- *
- * <p>This type is internal.
  */
 public final class DiskCopy {
   private record OfLayer(RealPath top, Path content, InodeTable.Saved inodes) {}

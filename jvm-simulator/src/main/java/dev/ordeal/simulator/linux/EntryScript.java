@@ -6,11 +6,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/**
- * Watches the first process of a container, and holds it when it is about to become the server.
- *
- * <p>This type is internal.
- */
+/** Watches the first process of a container, and holds it when it is about to become the server. */
 public final class EntryScript {
   /** Shells, and the programs with which a script changes its user. Any other is the server. */
   private static final Set<String> PROGRAMS =

@@ -7,8 +7,6 @@ import java.util.Optional;
 /**
  * A system call of a Java thread, which the kernel answers like any other of its {@link
  * JavaProcess}. Arguments are added in their order.
- *
- * <p>This type is internal.
  */
 public final class JavaCall {
   private final JavaProcess process;

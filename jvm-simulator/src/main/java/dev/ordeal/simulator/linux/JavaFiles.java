@@ -19,8 +19,6 @@ import java.util.TreeMap;
  * JDK gets a second descriptor for the same file, on which it reads, seeks and maps at full speed.
  *
  * <p>Methods take the JDK's numbers, and return negated error numbers as system calls do.
- *
- * <p>This type is internal.
  */
 public final class JavaFiles {
   public static final int WORKING_FOLDER = PathArgument.AT_FDCWD;

@@ -23,8 +23,6 @@ import java.util.stream.Collectors;
  *
  * <p>If the JVM simulator hosts the program, the real process never moves. It keeps the id, user
  * and descriptors, takes the signals, and makes the program's {@link JavaCall}s.
- *
- * <p>This type is internal.
  */
 public final class JavaProcess implements Sandbox {
   /** Decides how a process goes on. Unless it is hosted, the image's JVM starts afterwards. */

@@ -20,8 +20,6 @@ import java.util.stream.Stream;
 /**
  * Resolves names for a hosted Java program as its own JVM would: from the JDK's cache, the
  * container's hosts file, and then the name server. Call it in a thread of the program.
- *
- * <p>This type is internal.
  */
 public final class JavaResolver {
   private static final int CACHE_SECONDS = 30;

@@ -12,11 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * What a hosted Java program does with signals: as a JVM does, unless it has set a handler.
- *
- * <p>This type is internal.
- */
+/** What a hosted Java program does with signals: as a JVM does, unless it has set a handler. */
 @SuppressWarnings("ReferenceEquality")
 public final class JavaSignals {
   private static final List<Integer> SHUTDOWN =

@@ -38,7 +38,5 @@
  *   <li>Busy and stalled threads: {@code Progress}, {@code GoMonitors}, {@code ProcessorBudget},
  *       {@code ThreadStall}
  * </ul>
- *
- * <p>This package is internal.
  */
 package dev.ordeal.simulator.linux;

@@ -242,17 +242,6 @@ public final class HostNetwork {
     return nameFiles.getOrDefault(path, path);
   }
 
-  /**
-   * Returns what its Java programs read as {@link #HOSTS}.
-   *
-   * @deprecated use {@link #nameFile}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public String hostsFile() {
-    return nameFile(HOSTS);
-  }
-
   boolean backsOff() {
     return backsOff;
   }

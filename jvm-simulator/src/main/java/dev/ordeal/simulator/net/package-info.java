@@ -1,6 +1,2 @@
-/**
- * TCP between simulated hosts, in memory: for {@code java.net} and for {@code java.nio}.
- *
- * <p>This package is internal.
- */
+/** TCP between simulated hosts, in memory: for {@code java.net} and for {@code java.nio}. */
 package dev.ordeal.simulator.net;

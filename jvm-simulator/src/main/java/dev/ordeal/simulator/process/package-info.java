@@ -1,6 +1,2 @@
-/**
- * Processes of simulated hosts: what a JVM of its own would give to each program.
- *
- * <p>This package is internal.
- */
+/** Processes of simulated hosts: what a JVM of its own would give to each program. */
 package dev.ordeal.simulator.process;

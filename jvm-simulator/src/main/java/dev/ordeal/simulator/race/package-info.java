@@ -2,7 +2,5 @@
  * Switches threads where they share data. Rewritten code tells the {@link Switcher} of each {@link
  * Place} that it passes. That stops threads as each {@link Switch} says, and lets {@link Sharing}
  * find the places of a {@link Conflict}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.simulator.race;

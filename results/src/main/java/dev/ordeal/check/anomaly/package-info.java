@@ -3,7 +3,5 @@
  * dev.ordeal.check.anomaly.Anomaly} is part of a verdict; {@link
  * dev.ordeal.check.anomaly.Anomalies} derives it from a counterexample. A kind is only named where
  * the recorded operations prove it.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.check.anomaly;

@@ -3,7 +3,5 @@
  * hold of the calls on a key whatever their order. Read first: {@link
  * dev.ordeal.check.invariant.Invariant}, {@link dev.ordeal.check.invariant.Invariants}. What they
  * call invalid surely is; valid says only that this rule was kept.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.check.invariant;

@@ -20,8 +20,6 @@ import java.util.concurrent.TimeUnit;
  * Lets Knossos decide key by key whether a history is linearizable. Its answer has no witness and
  * is not verified. Failed operations are ignored, as Knossos does. A key is unknown if Knossos ran
  * out of time or memory, or does not support its operations.
- *
- * <p>This type is API.
  */
 public final class Knossos implements Checker {
   private static final String NAME = "linearizability";

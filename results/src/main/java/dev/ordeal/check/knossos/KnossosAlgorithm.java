@@ -2,11 +2,7 @@ package dev.ordeal.check.knossos;
 
 import java.util.Locale;
 
-/**
- * The algorithms of Knossos.
- *
- * <p>This type is API.
- */
+/** The algorithms of Knossos. */
 public enum KnossosAlgorithm {
   /** Runs both of the others and takes the first answer. */
   COMPETITION,

@@ -17,8 +17,6 @@ import java.util.Objects;
 /**
  * Finds Knossos on a class path and checks that it is complete. It only looks at file names and
  * loads no classes.
- *
- * <p>This type is API.
  */
 public final class KnossosClassPath {
   private static final String CLOJURE = "clojure/java/api/Clojure.class";

@@ -13,8 +13,6 @@ import java.util.function.LongFunction;
  * because that takes some seconds. It ends on {@link #close}, or when this JVM ends for any reason.
  * If it does not answer in time, or is still busy after its answer, it is killed, and the next
  * question starts another. Not thread-safe.
- *
- * <p>This type is API.
  */
 public final class KnossosProcess implements AutoCloseable {
   /** Loading takes six seconds on an idle machine and much longer on a busy one. */

@@ -17,7 +17,5 @@
  * <p>Knossos treats a read of nil as a read without a result, and has strict rules for histories.
  * So Ordeal gives it numbers in place of values, and only invocations and ok completions, with
  * renumbered processes. An exception in Knossos is a failure of Ordeal, never a verdict.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.check.knossos;

@@ -1,7 +1,5 @@
 /**
  * Monitors that decide in near-linear time whether the calls on one set, queue, stack, mutex or
  * key-value pair are linearizable. Read first: {@link dev.ordeal.check.monitor.Monitor}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.check.monitor;

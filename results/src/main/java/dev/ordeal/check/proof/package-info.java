@@ -2,7 +2,5 @@
  * Checks the proof of a verdict against the history, as an independent program. It uses the classes
  * for histories and nothing else of Ordeal, so a bug in a model or an engine cannot hide here. Read
  * first: {@link dev.ordeal.check.proof.ProofVerifier}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.check.proof;

@@ -3,7 +3,5 @@
  * written twice; after Gibbons and Korach (1997). Read first: {@link
  * dev.ordeal.check.register.RegisterMonitor}, then {@link
  * dev.ordeal.check.register.RegisterDecision}, which adds failed cas operations.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.check.register;

@@ -8,7 +8,5 @@
  * Precedence} says which transactions must come before which, and the level holds if that has no
  * cycle. The independent verifier of both kinds of proof is {@code
  * dev.ordeal.check.proof.TransactionVerifier}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.check.transaction;

@@ -1,7 +1,5 @@
 /**
  * Decides promises that are weaker than linearizability, by any model. Read first: {@link
  * dev.ordeal.check.weaker.SequentialConsistency} and {@link dev.ordeal.check.weaker.Staleness}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.check.weaker;

@@ -3,7 +3,5 @@
  * one moment while it is open. Read first: {@link dev.ordeal.history.generate.HistoryPlan}, {@link
  * dev.ordeal.history.generate.GeneratedHistory}. The objects here are not the models that judge, so
  * that neither is the other's judge.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.history.generate;

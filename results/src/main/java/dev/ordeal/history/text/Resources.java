@@ -5,11 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Reads the files that Ordeal's jars carry beside their classes.
- *
- * <p>This type is internal.
- */
+/** Reads the files that Ordeal's jars carry beside their classes. */
 public final class Resources {
   private Resources() {}
 

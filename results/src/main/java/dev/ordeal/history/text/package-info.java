@@ -1,7 +1,5 @@
 /**
  * Opens and decodes the files that users give: histories, scenarios and YAML. Read first: {@link
  * dev.ordeal.history.text.TextFile}, {@link dev.ordeal.history.text.Limits}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.history.text;

@@ -3,7 +3,5 @@
  * dev.ordeal.report.confirmed.Confirmation}), which versions have it ({@link
  * dev.ordeal.report.confirmed.Versions}), and which log lines point to its cause ({@link
  * dev.ordeal.report.confirmed.Suspects}). Each is a file in the directory of the run.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.report.confirmed;

@@ -3,7 +3,5 @@
  * dev.ordeal.report.page.HtmlReport}, then the templates in {@code src/main/jte}, which the build
  * compiles into this package. {@link dev.ordeal.report.page.PageLayout} is the frame of every page
  * of Ordeal. Markup belongs into the templates; the classes here only prepare data for them.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.report.page;

@@ -2,11 +2,7 @@ package dev.ordeal.report.search;
 
 import java.util.Locale;
 
-/**
- * The ways in which a call between two services is broken.
- *
- * <p>This type is internal.
- */
+/** The ways in which a call between two services is broken. */
 public enum CallFault {
   DROP_CALL("never arrives", Moment.AT_CALL, "the connection from %s to %s was reset at %s"),
   DROP_REPLY(

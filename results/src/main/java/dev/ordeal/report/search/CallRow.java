@@ -9,8 +9,6 @@ import java.util.stream.Stream;
 /**
  * A call that the tests cause, and what breaking it did.
  *
- * <p>This type is internal.
- *
  * @param request the request of the tests in which it is made; empty for a call of a worker
  * @param position its place among the calls of that request, from 1
  * @param name such as {@code INSERT notes}; empty if it is encrypted or has no known words

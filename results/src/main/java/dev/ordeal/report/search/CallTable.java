@@ -10,11 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The calls of a stack in the order in which its tests cause them.
- *
- * <p>This type is internal.
- */
+/** The calls of a stack in the order in which its tests cause them. */
 public record CallTable(List<CallRow> rows) {
   /** Returns the rows of both, with the more telling one of each two attempts. */
   static List<CallRow> merged(List<CallRow> some, List<CallRow> others) {

@@ -1,8 +1,4 @@
 package dev.ordeal.report.search;
 
-/**
- * A service has opened a TCP connection to a port of another, or of one of its own replicas.
- *
- * <p>This type is internal.
- */
+/** A service has opened a TCP connection to a port of another, or of one of its own replicas. */
 public record Connection(String from, String to, int port) {}

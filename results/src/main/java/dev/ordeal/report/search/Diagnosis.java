@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
 /**
  * What the failed run of a stack shows about its failure.
  *
- * <p>This type is internal.
- *
  * @param title such as {@code api does not recover after redis is killed}
  * @param group the same for failures that differ only in the kind of fault
  * @param overlaps one, if overlapping requests have done the harm

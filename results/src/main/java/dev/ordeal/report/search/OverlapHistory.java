@@ -5,8 +5,6 @@ import java.util.List;
 /**
  * The requests of a run in which a copy has overlapped them, and the orders that were tried.
  *
- * <p>This type is internal.
- *
  * @param heldCall the number of the copy's call whose reply was held, from 1
  * @param during the requests of the tests that began while it was held
  * @param hasLastWaited whether the last of those ended only after the reply was released

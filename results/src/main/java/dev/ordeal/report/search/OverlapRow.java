@@ -5,8 +5,6 @@ import java.util.List;
 /**
  * A request of the tests, and what has happened when a copy of it overlapped them.
  *
- * <p>This type is internal.
- *
  * @param tried how many overlaps have a verdict
  * @param leftOut how many have none, for lack of time or since their call did not come
  */

@@ -8,11 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * The requests of the tests in their order, with what their overlaps have shown.
- *
- * <p>This type is internal.
- */
+/** The requests of the tests in their order, with what their overlaps have shown. */
 public record OverlapTable(List<OverlapRow> rows) {
   /** Returns the rows of both, with one for each request. */
   public static List<OverlapRow> merged(List<OverlapRow> some, List<OverlapRow> others) {

@@ -12,8 +12,6 @@ import java.util.function.BinaryOperator;
 /**
  * What a search has seen after one fault of one service.
  *
- * <p>This type is internal.
- *
  * @param millis the longest time to recovery
  * @param words the verdict of its worst trial
  * @param wrongItems how many of the {@code items} of that trial were lost or doubled

@@ -11,11 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * The recovery of a stack, with a row for each service and a column for each fault.
- *
- * <p>This type is internal.
- */
+/** The recovery of a stack, with a row for each service and a column for each fault. */
 public record RecoveryTable(List<RecoveryCell> cells) {
   /** The columns that a pass needs. */
   public static final List<String> MAIN_FAULTS =

@@ -5,8 +5,6 @@ import java.util.List;
 /**
  * What the users of a stack saw around a fault. Times are milliseconds since that fault began.
  *
- * <p>This type is internal.
- *
  * @param failingMillis for how long requests failed or hung in all
  * @param slices the requests by the time at which they were sent, without empty slices
  * @param marks the faults, their ends, and the restarts with which Ordeal tried to repair the stack

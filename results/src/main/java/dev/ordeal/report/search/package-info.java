@@ -1,6 +1,2 @@
-/**
- * The stored result of a search. Read first: {@link dev.ordeal.report.search.SearchRecord}.
- *
- * <p>This package is internal.
- */
+/** The stored result of a search. Read first: {@link dev.ordeal.report.search.SearchRecord}. */
 package dev.ordeal.report.search;

@@ -20,10 +20,6 @@ final class Release {
 
   private Release() {}
 
-  static Signatures signatures() throws IOException {
-    return Baseline.signatures(FILES);
-  }
-
   /** Tries all lines of a list in their order, and fails with those that no longer work. */
   static void tryEach(String list, Attempt attempt) throws IOException {
     List<String> lines =

@@ -1,6 +1,2 @@
-/**
- * Maven's resolver, which {@code ClassPath.maven} loads in a class loader of its own.
- *
- * <p>This package is internal.
- */
+/** Maven's resolver, which {@code ClassPath.maven} loads in a class loader of its own. */
 package dev.ordeal.resolver;

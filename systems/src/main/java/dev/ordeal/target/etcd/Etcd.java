@@ -3,11 +3,7 @@ package dev.ordeal.target.etcd;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.Server;
 
-/**
- * This machine's etcd for an application to use.
- *
- * <p>This type is API.
- */
+/** This machine's etcd for an application to use. */
 public final class Etcd {
   private Etcd() {}
 

@@ -1,6 +1,2 @@
-/**
- * The target {@code etcd}. Start with {@link dev.ordeal.target.etcd.EtcdTarget}.
- *
- * <p>This package is API.
- */
+/** The target {@code etcd}. Start with {@link dev.ordeal.target.etcd.EtcdTarget}. */
 package dev.ordeal.target.etcd;

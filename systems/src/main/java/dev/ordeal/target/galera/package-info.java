@@ -1,6 +1,2 @@
-/**
- * The target {@code galera}. Start with {@link dev.ordeal.target.galera.GaleraTarget}.
- *
- * <p>This package is API.
- */
+/** The target {@code galera}. Start with {@link dev.ordeal.target.galera.GaleraTarget}. */
 package dev.ordeal.target.galera;

@@ -10,8 +10,6 @@ import dev.ordeal.harness.target.Server;
  * A JDBC database for an application to use. It is empty at first and belongs to the user who
  * connects first. It writes each commit to its file at once, so a kill loses no commit. H2 does not
  * force commits to disk, so a simulation test gives it a disk that loses no write.
- *
- * <p>This type is API.
  */
 public final class H2 {
   private static final int PORT = 9092;

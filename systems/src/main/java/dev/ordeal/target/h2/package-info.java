@@ -1,6 +1,2 @@
-/**
- * The database H2, as a server for applications.
- *
- * <p>This package is API.
- */
+/** The database H2, as a server for applications. */
 package dev.ordeal.target.h2;

@@ -2,7 +2,5 @@
  * The CP subsystem of Hazelcast as a system to test. Read first: {@link
  * dev.ordeal.target.hazelcast.HazelcastTarget} for its members, then {@code CpClient} for what an
  * operation does.
- *
- * <p>This package is API.
  */
 package dev.ordeal.target.hazelcast;

@@ -3,7 +3,5 @@
  * {@code dev.ordeal.target.jgroups.node}. Read first: {@link
  * dev.ordeal.target.jgroups.JGroupsRaftTarget} for how nodes are started, then {@code RaftClient}
  * for what an operation does.
- *
- * <p>This package is API.
  */
 package dev.ordeal.target.jgroups;

@@ -12,8 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * The main class of a node. It runs {@code kafka-storage format} unless the data directory is
  * formatted, and then the server. Only that tool turns on the default features of a version. Both
  * run in one JVM, since a simulated node is one Java program.
- *
- * <p>This type is internal.
  */
 public final class FormattingStart {
   private static final String CLUSTER_ID = "ordealordealordealorde";

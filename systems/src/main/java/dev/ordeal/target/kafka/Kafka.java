@@ -7,8 +7,6 @@ import java.util.Map;
 /**
  * Apache Kafka for an application to use. Topics are created at their first use, with one partition
  * and up to three replicas.
- *
- * <p>This type is API.
  */
 public final class Kafka {
 

@@ -1,6 +1,2 @@
-/**
- * The target {@code kafka}. Start with {@link dev.ordeal.target.kafka.KafkaTarget}.
- *
- * <p>This package is API.
- */
+/** The target {@code kafka}. Start with {@link dev.ordeal.target.kafka.KafkaTarget}. */
 package dev.ordeal.target.kafka;

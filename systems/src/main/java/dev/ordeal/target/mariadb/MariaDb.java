@@ -7,8 +7,6 @@ import java.util.stream.Stream;
 /**
  * This machine's MariaDB for an application to use. Its URL is enough to connect, with the
  * application's own driver.
- *
- * <p>This type is API.
  */
 public final class MariaDb {
   private static final String PROGRAM = "mariadbd";

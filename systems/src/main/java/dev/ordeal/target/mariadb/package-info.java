@@ -1,6 +1,2 @@
-/**
- * MariaDB for applications: {@link dev.ordeal.target.mariadb.MariaDb}.
- *
- * <p>This package is API.
- */
+/** MariaDB for applications: {@link dev.ordeal.target.mariadb.MariaDb}. */
 package dev.ordeal.target.mariadb;

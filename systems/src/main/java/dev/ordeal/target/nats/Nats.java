@@ -3,11 +3,7 @@ package dev.ordeal.target.nats;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.Server;
 
-/**
- * This machine's NATS, with JetStream, for an application to use.
- *
- * <p>This type is API.
- */
+/** This machine's NATS, with JetStream, for an application to use. */
 public final class Nats {
   private Nats() {}
 

@@ -1,6 +1,2 @@
-/**
- * The target {@code nats}. Start with {@link dev.ordeal.target.nats.NatsTarget}.
- *
- * <p>This package is API.
- */
+/** The target {@code nats}. Start with {@link dev.ordeal.target.nats.NatsTarget}. */
 package dev.ordeal.target.nats;

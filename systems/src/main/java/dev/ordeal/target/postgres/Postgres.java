@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 /**
  * This machine's PostgreSQL for an application to use. Its URL is enough to connect, with the
  * application's own driver.
- *
- * <p>This type is API.
  */
 public final class Postgres {
 

@@ -1,6 +1,2 @@
-/**
- * The target {@code postgres}. Start with {@link dev.ordeal.target.postgres.PostgresTarget}.
- *
- * <p>This package is API.
- */
+/** The target {@code postgres}. Start with {@link dev.ordeal.target.postgres.PostgresTarget}. */
 package dev.ordeal.target.postgres;

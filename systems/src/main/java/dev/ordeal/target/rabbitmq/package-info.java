@@ -1,6 +1,2 @@
-/**
- * The target {@code rabbitmq}. Start with {@link dev.ordeal.target.rabbitmq.RabbitTarget}.
- *
- * <p>This package is API.
- */
+/** The target {@code rabbitmq}. Start with {@link dev.ordeal.target.rabbitmq.RabbitTarget}. */
 package dev.ordeal.target.rabbitmq;

@@ -6,8 +6,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * Makes a state machine slow now and then, if the target's setting {@code apply} asks for it. Runs
  * in the processes of nodes, so it uses nothing but the JDK.
- *
- * <p>This type is internal.
  */
 public final class ApplyDelay {
   static final String PROPERTY = "ordeal.apply";

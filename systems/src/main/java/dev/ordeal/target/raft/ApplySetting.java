@@ -5,11 +5,7 @@ import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 
-/**
- * The setting behind an {@link ApplyDelay}, with the values that a search draws.
- *
- * <p>This type is internal.
- */
+/** The setting behind an {@link ApplyDelay}, with the values that a search draws. */
 public final class ApplySetting {
   static final String NAME = "apply";
 

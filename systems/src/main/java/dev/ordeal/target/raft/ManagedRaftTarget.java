@@ -14,8 +14,6 @@ import java.util.concurrent.CompletionStage;
 /**
  * A {@link TextMapTarget} with Raft's promises, whose nodes also take snapshots, transfer
  * leadership and change members on request.
- *
- * <p>This type is API.
  */
 public interface ManagedRaftTarget
     extends TextMapTarget, SearchableTarget, MaintainedTarget, MembershipTarget, UpgradableTarget {

@@ -17,8 +17,6 @@ import java.util.concurrent.CompletionStage;
 /**
  * A cluster of small servers that replicate a map with a Raft library from Maven Central, and
  * answer a {@link RaftClient}. Its settings must include a {@link #versionSetting}.
- *
- * <p>This type is API.
  */
 public interface RaftTarget extends Target {
 

@@ -2,7 +2,5 @@
  * What targets of Raft libraries share. A library has no server, so each node runs a small one of
  * ours: it replicates a {@link dev.ordeal.target.raft.TextMap} and answers lines at a {@link
  * dev.ordeal.target.raft.ClientPort}, which {@link dev.ordeal.target.raft.RaftClient} sends.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.target.raft;

@@ -4,11 +4,7 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Server;
 import java.util.stream.Stream;
 
-/**
- * This machine's Redis for an application to use.
- *
- * <p>This type is API.
- */
+/** This machine's Redis for an application to use. */
 public final class Redis {
   private Redis() {}
 

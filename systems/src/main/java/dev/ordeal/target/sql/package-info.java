@@ -1,7 +1,5 @@
 /**
  * Clients of SQL databases, for all targets that have JDBC. A {@link
  * dev.ordeal.target.sql.Database} says how to connect and what its SQL looks like.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.target.sql;

@@ -6,8 +6,6 @@ import java.util.Map;
 /**
  * Apache ZooKeeper for an application to use. It has ZooKeeper's usual tick of two seconds, so a
  * session lasts from 4 to 40 seconds.
- *
- * <p>This type is API.
  */
 public final class ZooKeeperServers {
   private static final long TICK_MILLIS = 2_000;

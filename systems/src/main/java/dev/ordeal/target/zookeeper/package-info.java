@@ -3,7 +3,5 @@
  * dev.ordeal.target.zookeeper.ZooKeeperTarget} for its servers, then {@code ZooKeeperClient} for
  * what an operation does. Nothing here has static state, because a simulation may load these
  * classes anew for each trial.
- *
- * <p>This package is API.
  */
 package dev.ordeal.target.zookeeper;

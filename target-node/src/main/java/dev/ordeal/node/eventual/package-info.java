@@ -13,7 +13,5 @@
  * more than a minute ahead of its clock. A node that owns no replica forwards requests, and keeps
  * using one owner until that owner has been silent for two seconds. The owners are those of the
  * first placement.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node.eventual;

@@ -6,7 +6,5 @@
  * report, and when) and {@link dev.ordeal.node.invariant.InvariantChecker} (the whole cluster).
  * Most invariants have a class of their own, such as {@code ReadsAreFresh}. The checker returns a
  * broken invariant as a {@link dev.ordeal.node.invariant.Violation} and never throws it.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node.invariant;

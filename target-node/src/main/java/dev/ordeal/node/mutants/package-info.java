@@ -1,7 +1,5 @@
 /**
  * Planted bugs; {@link dev.ordeal.node.mutants.Mutants} lists them. Each bug replaces one decision
  * of a node. Only code that starts a node may depend on this package.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node.mutants;

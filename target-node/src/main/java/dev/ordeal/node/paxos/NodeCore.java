@@ -77,17 +77,6 @@ public final class NodeCore {
   }
 
   /**
-   * Takes one input, for a driver without a time of day.
-   *
-   * @deprecated use {@link #step(Input, Now)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public List<Output> step(Input input, long nowNanos) {
-    return step(input, new Now(nowNanos, 0));
-  }
-
-  /**
    * Takes one input and returns what the driver must do, in order. The last output is a {@code
    * WakeAt}.
    *

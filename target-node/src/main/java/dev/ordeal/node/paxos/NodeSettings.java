@@ -83,31 +83,4 @@ public record NodeSettings(
         true,
         false);
   }
-
-  /**
-   * The settings of a node with the default retention and reads.
-   *
-   * @deprecated use a constructor that takes {@link Retention} and {@link ReadSettings}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public NodeSettings(
-      String node,
-      long incarnation,
-      List<String> members,
-      int partitions,
-      int replicas,
-      int virtualNodes,
-      Timing timing) {
-    this(
-        node,
-        incarnation,
-        members,
-        partitions,
-        replicas,
-        virtualNodes,
-        timing,
-        Retention.DEFAULT,
-        ReadSettings.DEFAULT);
-  }
 }

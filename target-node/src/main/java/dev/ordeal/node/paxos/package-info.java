@@ -51,7 +51,5 @@
  *   <li>A restarted node is built from exactly the records decoded from disk, in ticket order. Its
  *       incarnation is higher than every earlier one of that node.
  * </ol>
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node.paxos;

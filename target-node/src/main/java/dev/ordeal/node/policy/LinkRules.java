@@ -11,27 +11,10 @@ public interface LinkRules {
   LinkRules CORRECT = (known, incarnation) -> incarnation >= known;
 
   /**
-   * The correct decision.
-   *
-   * @deprecated use {@link #CORRECT}
-   */
-  @Deprecated LinkRules RIGHT = CORRECT;
-
-  /**
    * Whether to accept messages of a peer.
    *
    * @param known the highest known incarnation of the peer
    * @param incarnation the incarnation that sends
    */
   boolean accepts(long known, long incarnation);
-
-  /**
-   * Whether to accept messages of a peer.
-   *
-   * @deprecated use {@link #accepts}
-   */
-  @Deprecated
-  default boolean hears(long known, long incarnation) {
-    return accepts(known, incarnation);
-  }
 }

@@ -35,13 +35,6 @@ public record Policies(
           LinkRules.CORRECT,
           EventualRules.CORRECT);
 
-  /**
-   * The policies of a correct node.
-   *
-   * @deprecated use {@link #CORRECT}
-   */
-  @Deprecated public static final Policies RIGHT = CORRECT;
-
   /** Rejects null. */
   public Policies {
     Objects.requireNonNull(plant, "plant");
@@ -50,18 +43,6 @@ public record Policies(
     Objects.requireNonNull(placement, "placement");
     Objects.requireNonNull(links, "links");
     Objects.requireNonNull(eventual, "eventual");
-  }
-
-  /**
-   * A node whose keys without consensus are correct.
-   *
-   * @deprecated use the constructor that takes {@link EventualRules}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Policies(
-      Optional<String> plant, Rules rules, LogRules log, Placement placement, LinkRules links) {
-    this(plant, rules, log, placement, links, EventualRules.CORRECT);
   }
 
   /** A node with a bug in the protocol. */

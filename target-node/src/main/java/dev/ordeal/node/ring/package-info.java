@@ -3,7 +3,5 @@
  * dev.ordeal.node.ring.Ring} and {@link dev.ordeal.node.ring.ConsistentHashing} first. All
  * functions are pure and give the same results on every node and in every release; test vectors pin
  * the hash.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node.ring;

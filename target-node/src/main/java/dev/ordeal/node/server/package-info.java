@@ -10,7 +10,5 @@
  * link, and one for each HTTP port. A thread that brings input also steps the core, if no other one
  * does. Every queue between them is bounded, or holds at most one entry for each admitted request.
  * This package makes no protocol decisions.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node.server;

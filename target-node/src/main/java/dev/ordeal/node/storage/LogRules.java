@@ -12,13 +12,6 @@ public class LogRules {
   /** The rules of a correct log. */
   public static final LogRules CORRECT = new LogRules();
 
-  /**
-   * The correct decisions.
-   *
-   * @deprecated use {@link #CORRECT}
-   */
-  @Deprecated public static final LogRules RIGHT = CORRECT;
-
   /** For subclasses that replace a decision. */
   protected LogRules() {}
 

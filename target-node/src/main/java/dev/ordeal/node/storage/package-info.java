@@ -7,7 +7,5 @@
  *
  * <p>Records are opaque bytes here; {@code dev.ordeal.node.wire} encodes them. This package does
  * not depend on the protocol, and uses no threads or sockets.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node.storage;

@@ -31,7 +31,5 @@
  * <p>An incomplete last line is skipped, and a node that cannot write its trace deletes it. A later
  * format has a {@code version} in its {@code process} lines: the check refuses it, and a node does
  * not start on it.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node.trace;

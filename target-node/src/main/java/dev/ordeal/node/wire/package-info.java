@@ -5,7 +5,5 @@
  * dev.ordeal.node.wire.MessageCodec} and {@link dev.ordeal.node.wire.BytesReader}, which rejects
  * malformed bytes. Tests compare the formats with recorded bytes. An incompatible change needs a
  * new version in the segment header or in the handshake.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.node.wire;

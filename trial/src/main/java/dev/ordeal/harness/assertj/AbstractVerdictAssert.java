@@ -123,17 +123,6 @@ public abstract class AbstractVerdictAssert<S extends AbstractVerdictAssert<S, A
     return isInvalid().hasReasonContaining("Invariant violated (" + name + ")");
   }
 
-  /**
-   * Verifies that the target violated one of its own invariants.
-   *
-   * @deprecated use {@link #violatesInvariant}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public S breaksLaw(String law) {
-    return violatesInvariant(law);
-  }
-
   private Verdict linearizability() {
     Optional<Verdict> judged = Linearized.find(verdict());
     if (judged.isEmpty()) {

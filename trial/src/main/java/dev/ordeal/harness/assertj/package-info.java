@@ -2,7 +2,5 @@
  * AssertJ assertions for verdicts, histories and results of trials. Read first: {@link
  * dev.ordeal.harness.assertj.OrdealAssertions}. Only users of this package need AssertJ on their
  * class path.
- *
- * <p>This package is API.
  */
 package dev.ordeal.harness.assertj;

@@ -3,7 +3,6 @@ package dev.ordeal.harness.drive;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.target.Violation;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -37,40 +36,6 @@ public class LivenessFailure {
   /** Returns whether a failure of this kind rests on how long the trial waited. */
   public static boolean isStall(String kind) {
     return kind.equals(NO_ANSWER) || kind.equals(LEFT_BEHIND);
-  }
-
-  /**
-   * Returns whether a text tells of a node that gets no more writes, although it may serve.
-   *
-   * @deprecated it depends on the wording of a message
-   */
-  @Deprecated
-  public static boolean tellsOfStaleCopy(String words) {
-    return words.contains(STALE_COPY);
-  }
-
-  /**
-   * Returns the nodes that have stopped. The sentence of each liveness failure begins with them.
-   *
-   * @deprecated it depends on the wording of a message
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static List<String> nodes(Violation failure, List<String> all) {
-    return Arrays.stream(failure.observed().split(" ", -1)).takeWhile(all::contains).toList();
-  }
-
-  /**
-   * Returns the exception that keeps a node from starting, and its causes; empty if unknown.
-   *
-   * @deprecated it depends on the wording of a message
-   */
-  @Deprecated
-  public static List<String> exceptions(Violation failure) {
-    int colon = failure.observed().indexOf(": ");
-    return failure.invariant().equals(CANNOT_START) && colon >= 0
-        ? List.of(failure.observed().substring(colon + 2).split(", caused by ", -1))
-        : List.of();
   }
 
   static StoppedNodes noAnswer(List<String> in, String what, long nanos, Deployment deployment) {

@@ -2,7 +2,5 @@
  * The parts of a running trial that every driver uses. Read first: {@link
  * dev.ordeal.harness.drive.RunningTrial}. All of them run in the scheduler's thread and have no
  * clock or random numbers of their own, so the simulation runs them too.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.drive;

@@ -7,8 +7,6 @@ import java.util.Optional;
  * Sees the TCP calls that the services of a stack receive, and can break them. A call is what a
  * client sends on a new connection, after a reply, or after a pause. Its bytes are as secret as a
  * password.
- *
- * <p>This type is internal.
  */
 public interface CallTaps {
   /** What becomes of a call, by its word for {@code calls.pl}. */

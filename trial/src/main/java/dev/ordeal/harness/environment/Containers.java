@@ -14,8 +14,6 @@ import java.util.concurrent.CompletionStage;
 /**
  * A deployment of a stack, in whose containers test commands can run. All methods are called in the
  * thread of the trial's loop.
- *
- * <p>This type is internal.
  */
 public interface Containers {
   /** The folder in each container to which the Antithesis SDKs write. */

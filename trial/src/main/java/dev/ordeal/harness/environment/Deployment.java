@@ -51,20 +51,7 @@ public interface Deployment extends AutoCloseable {
    * Returns the first violation of each of the target's invariants so far, in order; empty if the
    * environment cannot check invariants.
    */
-  @SuppressWarnings("deprecation")
   default List<ObservedViolation> violations() {
-    return sightings().stream()
-        .map(each -> new ObservedViolation(each.violation(), each.timeNanos(), each.event()))
-        .toList();
-  }
-
-  /**
-   * Returns the violations of a deployment that does not implement their replacement.
-   *
-   * @deprecated use {@link #violations}
-   */
-  @Deprecated
-  default List<Sighting> sightings() {
     return List.of();
   }
 
@@ -171,29 +158,9 @@ public interface Deployment extends AutoCloseable {
 
   /**
    * Asks these nodes whether they can serve, once. Completes with those that cannot, each with the
-   * reason; never exceptionally. Every deployment must implement it.
+   * reason; never exceptionally.
    */
-  default CompletionStage<Map<String, String>> unready(List<String> nodes) {
-    try {
-      if (getClass().getMethod("ready", List.class).getDeclaringClass().equals(Deployment.class)) {
-        throw new IllegalStateException(getClass().getName() + " must implement unready");
-      }
-    } catch (NoSuchMethodException e) {
-      throw new LinkageError("every deployment has ready(List)", e);
-    }
-    return Unready.among(
-        nodes, node -> Unready.ask(() -> ready(List.of(node))).toCompletableFuture());
-  }
-
-  /**
-   * Asks these nodes whether they can serve, once; completes with true if all can.
-   *
-   * @deprecated use {@link #unready}
-   */
-  @Deprecated
-  default CompletionStage<Boolean> ready(List<String> nodes) {
-    return unready(nodes).thenApply(Map::isEmpty);
-  }
+  CompletionStage<Map<String, String>> unready(List<String> nodes);
 
   /**
    * Asks a node for the version of the system. Completes, never exceptionally, with an empty text

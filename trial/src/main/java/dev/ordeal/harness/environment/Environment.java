@@ -8,11 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/**
- * Launches a target as a cluster of nodes: as local processes, in containers, or simulated.
- *
- * <p>This type is API.
- */
+/** Launches a target as a cluster of nodes: as local processes, in containers, or simulated. */
 public interface Environment {
 
   /** Returns the name used on the command line: {@code sim}, {@code local}, {@code docker}. */

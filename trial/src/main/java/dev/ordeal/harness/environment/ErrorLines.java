@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
 /**
  * Chooses the lines of a program's output to quote. Test runners and crashes end with a count or a
  * stack trace, far below the cause.
- *
- * <p>This type is internal.
  */
 public final class ErrorLines {
   private static final int MOST = 6;

@@ -5,8 +5,6 @@ import java.util.Optional;
 /**
  * The first start of a stack, in which one service or job is killed amid its calls and started
  * again. All methods are called in the thread of the trial's loop.
- *
- * <p>This type is internal.
  */
 public interface InterruptedStart {
   /** How far the start has come. */

@@ -10,8 +10,6 @@ import java.util.concurrent.CompletionStage;
  * A deployment whose nodes are services with pods, which a controller replaces and restarts. Its
  * faults complete only once the controller has done its part, so that its pauses between restarts
  * do not count as the stack's time to recover.
- *
- * <p>This type is internal.
  */
 public interface Pods {
   /** What the cluster has recorded during the faults of one check. */

@@ -13,11 +13,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
-/**
- * A stack that can run as real copies, which its own tests judge.
- *
- * <p>This type is internal.
- */
+/** A stack that can run as real copies, which its own tests judge. */
 public interface RealStack extends ServicesTarget {
   /** Reads stacks that are not Compose files. It is listed in {@code META-INF/services}. */
   interface Reader {

@@ -11,8 +11,6 @@ import java.util.function.Consumer;
 /**
  * Talks to {@code relay.pl}, which makes connections from inside the network of a stack.
  * Thread-safe.
- *
- * <p>This type is internal.
  */
 public final class RelayClient {
   public static final String PROGRAM = Resources.text(RelayClient.class, "relay.pl");

@@ -5,8 +5,6 @@ import java.util.Optional;
 /**
  * Sends requests to the services of a stack from outside their containers, so that it outlasts
  * their faults. Thread-safe.
- *
- * <p>This type is internal.
  */
 public interface RequestSender extends AutoCloseable {
   /** A request that is under way. */

@@ -1,10 +1,6 @@
 package dev.ordeal.harness.environment;
 
-/**
- * A way in which a simulated run has saved work. A search checks that none changes a result.
- *
- * <p>This type is internal.
- */
+/** A way in which a simulated run has saved work. A search checks that none changes a result. */
 public enum Shortcut {
   /** The clients had classes that are kept for later runs. */
   CLIENT_CLASSES,

@@ -79,16 +79,6 @@ public interface SimulatedPrograms {
     return lastException(node).orElse("");
   }
 
-  /**
-   * Describes how a node fails to serve.
-   *
-   * @deprecated use {@link #symptoms}
-   */
-  @Deprecated
-  default String blame(String node) {
-    return symptoms(node);
-  }
-
   /** Returns the last exception of a node's last process, in one line. */
   Optional<String> lastException(String node);
 
@@ -143,15 +133,5 @@ public interface SimulatedPrograms {
   /** Returns whether a node that is a service of a Compose file has crashed since a time. */
   default boolean hasCrashedSince(String node, long nanos) {
     return false;
-  }
-
-  /**
-   * Describes the first crash of each service of a Compose file since a time.
-   *
-   * @deprecated the verdict of a stack with tests names its crashes
-   */
-  @Deprecated
-  default List<String> crashesSince(long nanos) {
-    return List.of();
   }
 }

@@ -2,11 +2,7 @@ package dev.ordeal.harness.environment;
 
 import java.util.concurrent.ThreadFactory;
 
-/**
- * Starts and pauses real threads. The threads that it makes do not keep the JVM alive.
- *
- * <p>This type is internal.
- */
+/** Starts and pauses real threads. The threads that it makes do not keep the JVM alive. */
 public final class Threads {
   private Threads() {}
 

@@ -10,11 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Reads a container's output in which Docker or Kubernetes has put a time before each line.
- *
- * <p>This type is internal.
- */
+/** Reads a container's output in which Docker or Kubernetes has put a time before each line. */
 public final class TimedLog {
   private static final String TIME = "(\\d{4}-[\\d-]{5}T[\\d:]{8}(?:\\.\\d{1,9})?Z) ";
   private static final Pattern LINE = Pattern.compile("(?s)" + TIME + "(.*)");

@@ -5,8 +5,6 @@ import java.util.Objects;
 /**
  * A fingerprint of a simulated trial; the same seed and build always give the same one.
  *
- * <p>This type is API.
- *
  * @param hash 16 hexadecimal digits that cover every event and its time
  * @param events the number of events
  */

@@ -3,7 +3,5 @@
  * dev.ordeal.harness.environment.Environment} and {@link
  * dev.ordeal.harness.environment.Deployment}. Each environment has a package of its own, and none
  * depends on a particular target.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment;

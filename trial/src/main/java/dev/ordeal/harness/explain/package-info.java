@@ -1,7 +1,5 @@
 /**
  * Leads from a simulated failure towards its cause. Read first: {@link
  * dev.ordeal.harness.explain.Explainer}, which runs a failing scenario with one change at a time.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.explain;

@@ -143,17 +143,6 @@ public final class Explorer {
   }
 
   /**
-   * Explores the register workload.
-   *
-   * @deprecated use {@link #run(ExplorationSpace, Bounds, Consumer)}
-   */
-  @Deprecated
-  public static Tally run(Choices choices, Bounds bounds, Consumer<Tally> listener)
-      throws TrialException, InterruptedException {
-    return Tally.of(run(choices.space(), bounds, progress -> listener.accept(Tally.of(progress))));
-  }
-
-  /**
    * Also stops the exploration 15 s after it finds a lost write. It stops sooner if it has also
    * found a failure other than a wrong answer, such as a node that cannot start.
    */

@@ -7,8 +7,6 @@ import java.util.Map;
 
 /**
  * Decides which trials of a search boot their containers afresh, and which start from kept disks.
- *
- * <p>This type is internal.
  */
 public final class FreshBoots {
   /** Some trials boot afresh, so that races of a first start can still show. */

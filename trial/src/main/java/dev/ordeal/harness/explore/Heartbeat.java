@@ -7,11 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/**
- * Prints a status line whenever a long task has been silent for a while. Thread-safe.
- *
- * <p>This type is internal.
- */
+/** Prints a status line whenever a long task has been silent for a while. Thread-safe. */
 public final class Heartbeat implements AutoCloseable {
   private static final long QUIET_NANOS = 30_000_000_000L;
   private static final long TICK_MILLIS = 1_000;

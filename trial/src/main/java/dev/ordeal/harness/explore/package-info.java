@@ -3,7 +3,5 @@
  * Read first: {@link dev.ordeal.harness.explore.Explorer}, which runs them on all cores; {@link
  * dev.ordeal.harness.explore.SeedPath}, which identifies a trial; {@link
  * dev.ordeal.harness.explore.TrialParameters}, the parameters that vary.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.explore;

@@ -8,8 +8,6 @@ import org.testcontainers.core.CreateContainerCmdModifier;
 /**
  * Labels a simulated container with the line that constructed it, since an extension starts it
  * later. Testcontainers creates one of these in each container's constructor.
- *
- * <p>This type is internal.
  */
 public final class ContainerOrigin implements CreateContainerCmdModifier {
   private final Throwable construction = new Throwable();

@@ -14,8 +14,6 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
  * start its containers and its Spring context for real. No extension can prevent that, so this
  * filter moves such tests out of their class's node in JUnit's tree. The launcher applies it before
  * the filters of the build, which then see the moved tests.
- *
- * <p>This type is internal.
  */
 public final class FixtureFilter implements PostDiscoveryFilter {
   private static final String QUARKUS =

@@ -11,8 +11,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Makes regression tests of scenario files. The method takes a {@link Search}, and returns {@link
  * Search#around}.
- *
- * <p>This type is API.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -11,8 +11,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * A test that searches a target for failures. It takes a {@link Search}, and calls {@link
  * Search#run}.
- *
- * <p>This type is API.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -52,8 +52,6 @@ import org.opentest4j.AssertionFailedError;
  * ordeal explore}, of which only the target is required. JUnit's parameters {@code ordeal.seed},
  * {@code ordeal.seeds} and {@code ordeal.budget} override the methods of those names, and {@code
  * ordeal.replay} names the only trial or scenario file to run.
- *
- * <p>This type is API.
  */
 public final class Search {
   private static final String REPLAY = "ordeal.replay";

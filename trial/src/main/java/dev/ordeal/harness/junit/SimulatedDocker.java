@@ -22,8 +22,6 @@ import org.testcontainers.utility.TestcontainersConfiguration;
 /**
  * Connects Testcontainers to the simulation's engine. It finds this strategy by itself, and passes
  * it over outside the simulation.
- *
- * <p>This type is internal.
  */
 public final class SimulatedDocker extends DockerClientProviderStrategy {
   /** Only its host is used, as the one that has the mapped ports. */

@@ -38,8 +38,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code ordeal.faults}: runs only the first seed, with these faults
  *   <li>{@code ordeal.store}: where a failing run is kept (default: {@code target/ordeal})
  * </ul>
- *
- * <p>This type is API.
  */
 @Test
 @ExtendWith(SimulationExtension.class)

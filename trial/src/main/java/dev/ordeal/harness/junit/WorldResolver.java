@@ -9,8 +9,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Gives the world to all methods and constructors of a test inside the simulation. JUnit finds it
  * by itself there, since an extension of the test's method would come too late for {@code
  * BeforeAll}.
- *
- * <p>This type is internal.
  */
 public final class WorldResolver implements ParameterResolver {
   /** Called by JUnit. */

@@ -1,7 +1,5 @@
 /**
  * Runs trials as JUnit tests. Read first: {@link dev.ordeal.harness.junit.OrdealTrial}. JUnit
  * Jupiter is an optional dependency, needed only for this package.
- *
- * <p>This package is API.
  */
 package dev.ordeal.harness.junit;

@@ -1,6 +1,2 @@
-/**
- * Ordeal's own log messages, which need no logging library.
- *
- * <p>This package is internal.
- */
+/** Ordeal's own log messages, which need no logging library. */
 package dev.ordeal.harness.log;

@@ -23,8 +23,6 @@ import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.NodeNames;
 import dev.ordeal.report.secret.Secrets;
-import dev.ordeal.workload.KafkaWorkload;
-import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.ValueType;
 import java.time.Duration;
@@ -33,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Writes and reads {@code trial.json}, which holds everything needed to repeat a trial.
@@ -116,21 +113,11 @@ public final class TrialJson {
     return settings;
   }
 
-  @SuppressWarnings("deprecation")
   private static Map<String, Object> workload(
       WorkloadPlan workload, UnaryOperator<Map<String, Object>> filter) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", workload.name());
-    Map<String, Object> settings = workload.settings().toJson();
-    // Earlier releases do not know these, and can read the plan unless it uses them.
-    Stream.of(
-            RegisterWorkload.DELETES,
-            RegisterWorkload.OVERWRITES,
-            RegisterWorkload.VALUE_BYTES,
-            KafkaWorkload.TRANSACTIONS)
-        .filter(workload.settings().declared()::contains)
-        .forEach(each -> settings.remove(each.name(), each.standard()));
-    json.put("options", filter.apply(settings.isEmpty() ? workload.options() : settings));
+    json.put("options", filter.apply(workload.settings().toJson()));
     return json;
   }
 

@@ -5,8 +5,6 @@ import java.util.Optional;
 /**
  * Connects the check of one copy of a stack with the search that runs it. The defaults are those of
  * a trial that runs alone. It is called in the thread of the trial.
- *
- * <p>This type is internal.
  */
 public interface Coordinator {
   Coordinator NONE = new Coordinator() {};

@@ -2,7 +2,5 @@
  * Decides whether a stack recovers. {@code RecoveryRule} is the rule, {@code ServiceFault} has the
  * columns of the table, and the package {@code table} fills it. A {@code Rule} sees only {@code
  * Observation}s; {@code RecoveryCheck} in {@code drive.commands} makes them in containers.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.recovery;

@@ -1,10 +1,6 @@
 package dev.ordeal.harness.runner;
 
-/**
- * The start that shows the roles of a Compose file's services has used up the time of a search.
- *
- * <p>This type is internal.
- */
+/** The start that shows the roles of a Compose file's services has used up the time of a search. */
 public final class SlowStartException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

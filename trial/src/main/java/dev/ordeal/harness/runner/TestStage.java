@@ -1,6 +1,7 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.walk.FaultInjector;
 import dev.ordeal.harness.drive.walk.ScheduledFaults;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.jvm.TestBed;
@@ -13,17 +14,16 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The parts of a running trial that a {@link SelfDriven} uses, in the scheduler's thread. */
-@SuppressWarnings("deprecation") // A release offered faults() with its type.
 public final class TestStage {
   private final RunningTrial trial;
   private final JvmDeployment deployment;
-  private final WalkFaults faults;
+  private final FaultInjector faults;
   private final List<WalkStep> given;
 
   TestStage(RunningTrial trial, List<WalkStep> given) {
     this.trial = trial;
     this.deployment = (JvmDeployment) trial.deployment();
-    this.faults = new WalkFaults(trial);
+    this.faults = new FaultInjector(trial);
     this.given = given;
   }
 
@@ -38,7 +38,7 @@ public final class TestStage {
   }
 
   /** Returns the injector of faults. */
-  public WalkFaults faults() {
+  public FaultInjector faults() {
     return faults;
   }
 

@@ -114,21 +114,6 @@ public final class TrialSimulator implements AutoCloseable {
   }
 
   /**
-   * The same, and tells of each run in which a process got the classes of an earlier one.
-   *
-   * @deprecated use {@link #reporting}
-   */
-  @Deprecated
-  public TrialSimulator keepingClasses(Runnable onReuse) {
-    return keepingClasses()
-        .reporting(used -> {
-          if (used.contains(Shortcut.REUSED_CLASSES)) {
-            onReuse.run();
-          }
-        });
-  }
-
-  /**
    * Returns a view on the same workers whose {@code run} reports the shortcuts that it has used. It
    * reports nothing unless a worker has returned a history.
    */

@@ -3,7 +3,5 @@
  * from launch to report, then {@code TrialRunner}, which takes a cluster through the phases of a
  * trial, and {@code Driver}. {@link dev.ordeal.harness.runner.SimulatedTrial} runs a trial without
  * a directory or report.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.runner;

@@ -161,17 +161,6 @@ public record Failure(String kind, String words, String cause) {
     return parts.isEmpty() ? verdict : parts.get(parts.size() - 1);
   }
 
-  /**
-   * Describes the lost write, if there is one.
-   *
-   * @deprecated the verdict of a walk names it; see {@link #isLoss}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Optional<String> loss(Verdict verdict, History history) {
-    return LostWrites.describe(verdict, history);
-  }
-
   /** Leaves out the refused call that the cause of a crash has in scenarios of earlier releases. */
   static String withoutExcuse(String cause) {
     return cause.replaceFirst(

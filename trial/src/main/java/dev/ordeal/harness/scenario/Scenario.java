@@ -1,6 +1,5 @@
 package dev.ordeal.harness.scenario;
 
-import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.Liveness;
@@ -374,27 +373,6 @@ public record Scenario(
   public Scenario with(
       List<TimedOperation> newOperations, List<TimedSchedule.Entry> newInjections) {
     return new Scenario(plan, newOperations, newInjections, steps, expected, cause);
-  }
-
-  /**
-   * Returns the script for the runner.
-   *
-   * @deprecated use {@link #script}
-   */
-  @Deprecated
-  public Conduct conduct() {
-    return Conduct.scripted(plan, operations, TimedSchedule.of(injections));
-  }
-
-  /**
-   * Returns the beginnings and ends of faults.
-   *
-   * @deprecated use {@link #injections}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public List<TimedSchedule.Entry> strikes() {
-    return injections();
   }
 
   boolean breaksCalls() {

@@ -96,18 +96,6 @@ public final class ScenarioReader {
     return new ScenarioReader(registry, registry::target).parse(text, environment);
   }
 
-  /**
-   * Reads a scenario whose target a function looks up by name.
-   *
-   * @deprecated use {@link #read(String, Registry, Environment)}
-   */
-  @Deprecated
-  public static Scenario read(
-      String text, Function<String, Target> targets, Environment environment)
-      throws ScenarioException {
-    return new ScenarioReader(Registry.load(), targets).parse(text, environment);
-  }
-
   private Scenario parse(String text, Environment environment) throws ScenarioException {
     List<String> lines = text.lines().toList();
     try {

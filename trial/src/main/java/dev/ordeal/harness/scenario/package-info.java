@@ -3,7 +3,5 @@
  * written by hand, replayed and shrunk. Read first: {@link dev.ordeal.harness.scenario.Scenario},
  * then {@link dev.ordeal.harness.scenario.Shrinker}, which finds the shortest scenario with the
  * same failure. {@code ScenarioForm} has what differs between times and steps.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.scenario;

@@ -1,7 +1,5 @@
 /**
  * Commands that are printed for users to paste into a shell. Read first: {@link
  * dev.ordeal.harness.shell.Shell}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.shell;

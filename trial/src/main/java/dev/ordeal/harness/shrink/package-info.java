@@ -1,6 +1,2 @@
-/**
- * Delta debugging, which shrinks scenarios and the faults of simulation tests.
- *
- * <p>This package is internal.
- */
+/** Delta debugging, which shrinks scenarios and the faults of simulation tests. */
 package dev.ordeal.harness.shrink;

@@ -6,8 +6,6 @@ import java.util.List;
 /**
  * A variation that matters only to an action or a workload. Half of the walks that have one take
  * it.
- *
- * <p>This type is API.
  */
 public record ActionVariation(Use use, Variation<?> variation) {
   /** What a walk does besides reading, writing and breaking things. */

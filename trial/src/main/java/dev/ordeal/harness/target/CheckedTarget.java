@@ -5,8 +5,6 @@ package dev.ordeal.harness.target;
  * concurrency or faults must behave as the model says, or the trial is refused. A stale answer is
  * accepted if the right one follows within {@link #startLimit}. The check runs before {@link
  * #ready} is called.
- *
- * <p>This type is API.
  */
 public interface CheckedTarget extends Target {
   /**

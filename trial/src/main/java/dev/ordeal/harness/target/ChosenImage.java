@@ -10,8 +10,6 @@ import java.util.Optional;
 /**
  * Lets a target run the programs of an image that the user names, with its own command and
  * configuration. A target declares {@link #SETTING}, and asks {@link #of} for its image.
- *
- * <p>This type is API.
  */
 public final class ChosenImage {
   /** {@code --set image=…}; a trial with it runs only on {@code docker}. */

@@ -5,8 +5,6 @@ import dev.ordeal.history.Call;
 /**
  * A store has returned what no client can have written. An operation that ends with its message
  * keeps the trial from being valid.
- *
- * <p>This type is API.
  */
 public final class DamagedValueException extends RuntimeException {
   private static final long serialVersionUID = 1;

@@ -7,8 +7,6 @@ import java.util.Optional;
 /**
  * A target that is made from a description, such as a file. A simulation makes it again for each
  * trial.
- *
- * <p>This type is API.
  */
 public interface DescribedTarget extends Target {
   /** Returns what the description lacks to start a node on this machine, in one line. */

@@ -14,8 +14,6 @@ import java.util.stream.Collectors;
  * What a real stack may run and use on this machine. No scenario or run stores it, so a file from
  * somebody else cannot run a command here, or choose a cluster.
  *
- * <p>This type is internal.
- *
  * @param tests a program and its arguments; none if the tests run in a container
  * @param lines for the shell, by the names of their {@link #SETTINGS} or actions
  * @param shared the value of {@code --share}

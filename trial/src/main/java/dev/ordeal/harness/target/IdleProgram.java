@@ -9,8 +9,6 @@ import java.util.HexFormat;
 /**
  * A static program that only waits. It keeps the container of the tests running, whose image may
  * have neither {@code sleep} nor a C library.
- *
- * <p>This type is internal.
  */
 public final class IdleProgram {
   public static final String PATH = "/.ordeal-idle";

@@ -4,11 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A target whose simulated nodes can run its launch in an image that the user has named.
- *
- * <p>This type is internal.
- */
+/** A target whose simulated nodes can run its launch in an image that the user has named. */
 public interface ImageTarget extends Target {
   /**
    * The image of a target's nodes.

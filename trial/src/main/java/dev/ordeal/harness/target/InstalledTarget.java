@@ -7,11 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A target whose programs are installed on this machine, unless it runs in containers.
- *
- * <p>This type is API.
- */
+/** A target whose programs are installed on this machine, unless it runs in containers. */
 public interface InstalledTarget extends Target {
   /** {@code --set programs=…}, which such a target declares. */
   Setting<String> FOLDER =

@@ -13,8 +13,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * A base for the result of {@link JoiningTarget#joining}: the target of one trial, which does what
  * the usual target does unless a method is overridden.
- *
- * <p>This type is API.
  */
 public abstract class JoinedTarget implements Target {
   private static final Log LOG = Log.of(JoinedTarget.class);

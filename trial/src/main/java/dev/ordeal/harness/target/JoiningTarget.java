@@ -3,8 +3,6 @@ package dev.ordeal.harness.target;
 /**
  * A target whose usual client relies on how the target sets up its nodes, and which has another
  * client for containers of Compose or Testcontainers.
- *
- * <p>This type is API.
  */
 public interface JoiningTarget extends Target {
   /**

@@ -1,10 +1,6 @@
 package dev.ordeal.harness.target;
 
-/**
- * What drives a trial, and decides its verdict.
- *
- * <p>This type is internal.
- */
+/** What drives a trial, and decides its verdict. */
 public enum Judge {
   CLIENTS("register", "Then all nodes come back, and each reads what was written."),
   TEST_COMMANDS(

@@ -3,8 +3,6 @@ package dev.ordeal.harness.target;
 /**
  * A target whose registers take the empty text and long ones, which a search then writes too. It
  * must {@linkplain #storesAnyValue store any value}.
- *
- * <p>This type is API.
  */
 public interface LargeValueTarget extends Target {
   /**

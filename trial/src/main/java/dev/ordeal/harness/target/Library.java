@@ -7,8 +7,6 @@ import java.util.Optional;
  * A library that a project must add itself, such as the client of a system. A target that needs one
  * returns {@link #missing} from {@link Target#refusal(String)}.
  *
- * <p>This type is API.
- *
  * @param coordinates what to add, as Maven names it
  * @param className one of its classes
  */

@@ -3,11 +3,7 @@ package dev.ordeal.harness.target;
 import dev.ordeal.nemesis.ActionFault;
 import java.util.List;
 
-/**
- * A target with tasks that an operator may run at any time, such as a snapshot.
- *
- * <p>This type is API.
- */
+/** A target with tasks that an operator may run at any time, such as a snapshot. */
 public interface MaintainedTarget extends Target {
   /** Returns the tasks. None may change what clients read. */
   List<Task> maintenance();

@@ -7,8 +7,6 @@ import java.util.concurrent.CompletionStage;
 /**
  * A target whose members a walk removes and adds, by default one at a time. A node is added with an
  * empty disk, and {@link NodeView#joinsAt} tells {@link #launch} so.
- *
- * <p>This type is API.
  */
 public interface MembershipTarget extends Target {
   /**

@@ -3,8 +3,6 @@ package dev.ordeal.harness.target;
 /**
  * A target whose number of partitions and replicas a search draws for each trial. Without this
  * interface, the search leaves settings of these names alone.
- *
- * <p>This type is API.
  */
 public interface PartitionedTarget extends Target {
   /** The setting for the number of partitions of the keys. */

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.target;
 
-import dev.ordeal.workload.RegisterWorkload;
 import java.util.Optional;
 
 /**
@@ -13,16 +12,4 @@ import java.util.Optional;
  * @param scenario a scenario that shows it, written down; empty if seeds show it often enough
  */
 public record PlantedBug(
-    String id, String sentence, String faults, String workload, Optional<String> scenario) {
-
-  /**
-   * A bug that the clients of the register workload notice.
-   *
-   * @deprecated use the constructor that names the workload
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public PlantedBug(String id, String sentence, String faults, Optional<String> scenario) {
-    this(id, sentence, faults, RegisterWorkload.NAME, scenario);
-  }
-}
+    String id, String sentence, String faults, String workload, Optional<String> scenario) {}

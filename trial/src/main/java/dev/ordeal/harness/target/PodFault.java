@@ -4,11 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * What can happen to a service whose pods a controller keeps running.
- *
- * <p>This type is internal.
- */
+/** What can happen to a service whose pods a controller keeps running. */
 public enum PodFault {
   KILL_CONTAINER,
   EVICT,

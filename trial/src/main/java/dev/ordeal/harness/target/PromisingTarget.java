@@ -5,8 +5,6 @@ import java.util.Optional;
 
 /**
  * A target whose description may state promises, which replace those of the target that it wraps.
- *
- * <p>This type is internal.
  */
 public interface PromisingTarget extends Target {
   /** Returns the losses of nodes that the system survives, if they are stated. */

@@ -4,8 +4,6 @@ package dev.ordeal.harness.target;
  * Marks the error of a client or probe whose login a server has refused. A trial on real nodes then
  * does not wait for the {@link Target#startLimit}. The mark is part of the text, since only texts
  * reach the runner.
- *
- * <p>This type is API.
  */
 public final class RefusedLogin {
   private static final String MARK = "login refused: ";

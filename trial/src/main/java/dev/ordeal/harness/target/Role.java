@@ -7,8 +7,6 @@ import java.util.stream.IntStream;
 /**
  * Some nodes of a system that run the same program, such as its three Kafka brokers.
  *
- * <p>This type is API.
- *
  * @param name the name of the role and of its node; if it has several, they are name1, name2 and so
  *     on
  * @param target says how they are started; it sees a cluster of these nodes only

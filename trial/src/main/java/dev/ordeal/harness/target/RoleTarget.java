@@ -19,8 +19,6 @@ import java.util.concurrent.CompletionStage;
  * Each role is a target of its own, so a built-in one fits. A role finds the nodes of another by
  * {@link NodeView#dial}, with that role's names for ports. A fault can aim at a role: {@code
  * kill:shop}.
- *
- * <p>This type is API.
  */
 public interface RoleTarget extends Target {
 

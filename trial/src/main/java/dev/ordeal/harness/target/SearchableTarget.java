@@ -7,11 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * A target that tells a search what to vary, and which faults would only show a known weakness.
- *
- * <p>This type is API.
- */
+/** A target that tells a search what to vary, and which faults would only show a known weakness. */
 public interface SearchableTarget extends Target {
 
   /**

@@ -23,8 +23,6 @@ import java.util.stream.Stream;
  * A program that Ordeal starts but has no client for: an application, or a server that it uses. It
  * is ready once it accepts connections on its {@link #port}, and at once if it has none. Immutable;
  * each method returns a changed copy.
- *
- * <p>This type is API.
  */
 public final class Server implements SearchableTarget {
 

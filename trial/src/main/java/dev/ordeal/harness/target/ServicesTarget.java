@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 /**
  * The services of a Compose file, with the clients of another target. Its nodes are called n1, n2
  * and so on, whatever their roles.
- *
- * <p>This type is internal.
  */
 public interface ServicesTarget extends JoiningTarget {
   /** Returns the target that supplies the clients of a target, which is usually the same one. */

@@ -14,8 +14,6 @@ import java.util.concurrent.Callable;
 /**
  * Executes operations {@code txn}. Each list or register is a row with its value as JSON text. A
  * list has no brackets there, so that an append only adds a comma and the element.
- *
- * <p>This type is internal.
  */
 public final class SqlTransactions {
   private final JsonMapper json = new JsonMapper();

@@ -14,11 +14,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The settings that every kind of stack has: the commands that run beside its tests.
- *
- * <p>This type is internal.
- */
+/** The settings that every kind of stack has: the commands that run beside its tests. */
 public final class StackSettings {
   private static final ValueType<String> COMMAND =
       ValueType.of("COMMAND", same -> same, same -> same);

@@ -5,11 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.JsonValue;
 
-/**
- * Reads the texts that clients have stored, or throws a {@link DamagedValueException}.
- *
- * <p>This type is API.
- */
+/** Reads the texts that clients have stored, or throws a {@link DamagedValueException}. */
 public final class StoredText {
   // A simulated client may have another copy of Jackson, so no method may take one of its types.
   private final JsonMapper json =

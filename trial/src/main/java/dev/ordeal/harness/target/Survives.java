@@ -1,10 +1,6 @@
 package dev.ordeal.harness.target;
 
-/**
- * Which nodes of each group a system can lose and still serve.
- *
- * <p>This type is internal.
- */
+/** Which nodes of each group a system can lose and still serve. */
 public enum Survives {
   /** As a setting of the world: whatever the target promises. */
   AS_PROMISED,

@@ -24,8 +24,7 @@ import java.util.stream.IntStream;
  * <p>A target must start a node as the system's own distribution does. A launcher that skips a
  * recovery step finds bugs that users never see.
  */
-@SuppressWarnings("deprecation")
-public interface Target extends AddressedTarget {
+public interface Target {
 
   /** Returns the name used on the command line. */
   String name();
@@ -112,11 +111,10 @@ public interface Target extends AddressedTarget {
 
   /**
    * Asks a node whether it can serve. While it cannot, completes with false, or exceptionally with
-   * the reason as message, which is shown if the trial cannot begin. Every target must implement
-   * it.
+   * the reason as message, which is shown if the trial cannot begin.
    */
   default CompletionStage<Boolean> ready(ClientView view) {
-    return ready(view.addresses().get(view.node()));
+    throw new IllegalStateException("target " + name() + " must implement ready");
   }
 
   /** Returns how long the nodes may take to become ready after their start; 60 s by default. */
@@ -130,18 +128,17 @@ public interface Target extends AddressedTarget {
    * default.
    */
   default CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return Overrides.inherits(this, AddressedTarget.class, "leaders", Map.class)
-        ? CompletableFuture.completedFuture(Map.of())
-        : leaders(view.addresses().get(view.node()));
+    return CompletableFuture.completedFuture(Map.of());
   }
 
   /**
-   * Returns a client for one process, which talks to one node. Every target must implement it.
+   * Returns a client for one process, which talks to one node. A server that only other nodes call
+   * needs none.
    *
    * @param process the process it serves; no two clients of a trial have the same
    */
   default Client client(int process, ClientView view) {
-    return client(process, view.addresses().get(view.node()));
+    throw new IllegalStateException("target " + name() + " has no clients");
   }
 
   /**

@@ -10,8 +10,6 @@ import java.util.stream.Stream;
  * What a target can do and what it promises. No other code tests the type of a target, because a
  * target may wrap others: its roles, the built-in target of a target file, the clients of a Compose
  * file, or the original of a {@link JoinedTarget} or a {@link Server}.
- *
- * <p>This type is internal.
  */
 public final class TargetAbilities {
   /**

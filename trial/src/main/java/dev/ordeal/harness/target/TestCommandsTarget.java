@@ -6,11 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Stands for the system in a Compose file whose own test commands take the place of clients.
- *
- * <p>This type is internal.
- */
+/** Stands for the system in a Compose file whose own test commands take the place of clients. */
 public final class TestCommandsTarget implements Target {
   public static final String NAME = "test-commands";
 

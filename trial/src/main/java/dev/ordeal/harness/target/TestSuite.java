@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 /**
  * The ordinary tests of a Compose file, which know nothing of faults.
  *
- * <p>This type is internal.
- *
  * @param checks made one after the other; the tests pass if all do
  * @param ownService the service that exists only to run them
  * @param isOfHealth whether they are health checks and ports, which must tolerate being interrupted

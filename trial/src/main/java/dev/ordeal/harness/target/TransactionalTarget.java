@@ -4,11 +4,7 @@ import dev.ordeal.workload.TransactionWorkloads;
 import dev.ordeal.workload.WorkloadPlan;
 import java.util.Optional;
 
-/**
- * A target that may say how its transactions are isolated.
- *
- * <p>This type is API.
- */
+/** A target that may say how its transactions are isolated. */
 public interface TransactionalTarget extends Target {
   /** The setting of transactional workloads that names the level to check. */
   String LEVEL = "level";

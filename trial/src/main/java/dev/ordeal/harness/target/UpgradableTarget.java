@@ -8,8 +8,6 @@ import java.util.Optional;
 /**
  * A target that says which upgrades its system supports. If it declares {@link #UPGRADE_TO} and a
  * setting {@code version}, it needs no method.
- *
- * <p>This type is API.
  */
 public interface UpgradableTarget extends Target {
   /** {@code --set upgrade-to=…}. */

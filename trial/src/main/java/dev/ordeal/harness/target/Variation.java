@@ -8,8 +8,6 @@ import java.util.random.RandomGenerator;
 /**
  * The values that a search may give to a setting, besides its default.
  *
- * <p>This type is API.
- *
  * @param <T> the Java type of the values
  * @param values the most extreme one first
  */

@@ -4,11 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * An upgrade between two versions such as {@code 3.8.4}.
- *
- * <p>This type is API.
- */
+/** An upgrade between two versions such as {@code 3.8.4}. */
 public record VersionStep(String from, String to) {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 

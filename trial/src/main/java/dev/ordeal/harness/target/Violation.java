@@ -7,38 +7,4 @@ package dev.ordeal.harness.target;
  * @param rule the invariant in one sentence
  * @param observed what happened instead
  */
-public record Violation(String invariant, String rule, String observed) {
-
-  /**
-   * Returns the invariant's short name.
-   *
-   * @deprecated use {@link #invariant}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public String law() {
-    return invariant();
-  }
-
-  /**
-   * Returns the invariant in one sentence.
-   *
-   * @deprecated use {@link #rule}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public String sentence() {
-    return rule();
-  }
-
-  /**
-   * Returns what happened instead.
-   *
-   * @deprecated use {@link #observed}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public String words() {
-    return observed();
-  }
-}
+public record Violation(String invariant, String rule, String observed) {}

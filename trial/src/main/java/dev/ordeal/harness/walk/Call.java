@@ -5,8 +5,6 @@ import java.util.Optional;
 /**
  * A call from one service to another, as it is found again in each run of the tests.
  *
- * <p>This type is internal.
- *
  * @param request empty for a call that belongs to no request
  * @param name such as {@code INSERT notes}; empty if it is encrypted or has no known words
  * @param number its place among the calls with these services and this name, in its request or else

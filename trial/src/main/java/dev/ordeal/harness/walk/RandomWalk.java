@@ -37,15 +37,4 @@ public record RandomWalk(
   public boolean guesses() {
     return true;
   }
-
-  /**
-   * Returns whether these nodes are a majority of every group.
-   *
-   * @deprecated use {@link Walk.Position#hasQuorum}
-   */
-  @Deprecated
-  public static boolean isMajority(List<String> in, List<List<String>> groups) {
-    return groups.stream()
-        .allMatch(group -> 2 * group.stream().filter(in::contains).count() > group.size());
-  }
 }

@@ -3,7 +3,5 @@
  * clock, and reads from those who know least. Read first: {@link dev.ordeal.harness.walk.WalkStep},
  * then {@link dev.ordeal.harness.walk.RandomWalk}. The package {@code drive.walk} carries the steps
  * out.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.walk;

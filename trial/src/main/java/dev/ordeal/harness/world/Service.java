@@ -6,8 +6,6 @@ import java.util.List;
 /**
  * The nodes that a test has started together, or one of them. Each method acts on all its nodes.
  * What a test does to them by hand lasts until it undoes it or calls {@link World#heal}.
- *
- * <p>This type is API.
  */
 public interface Service {
 

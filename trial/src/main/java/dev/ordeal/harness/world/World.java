@@ -7,16 +7,10 @@ import java.time.Duration;
 /**
  * The simulated machines of a test. The test itself runs on one of them, so its clock, sleep and
  * sockets are simulated, and it finds each node under its name. No fault hits that machine.
- *
- * <p>This type is API.
  */
 public interface World {
 
-  /**
-   * A check that fails by throwing an exception or an assertion error.
-   *
-   * <p>This type is API.
-   */
+  /** A check that fails by throwing an exception or an assertion error. */
   @FunctionalInterface
   interface Check {
     /** Runs it. */

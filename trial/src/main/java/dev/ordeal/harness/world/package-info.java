@@ -1,7 +1,5 @@
 /**
  * What the body of a {@link dev.ordeal.harness.junit.SimulationTest} works with. Read first: {@link
  * dev.ordeal.harness.world.World}.
- *
- * <p>This package is API.
  */
 package dev.ordeal.harness.world;

@@ -3,7 +3,5 @@
  * dev.ordeal.harness.environment.kubernetes.KubernetesTarget} reads the manifests, and {@code
  * Isolation} decides which objects may be applied. Each copy is a {@code KubernetesDeployment},
  * with its {@code PodFaults}, its {@code Relay} and its {@code EgressRules}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.kubernetes;

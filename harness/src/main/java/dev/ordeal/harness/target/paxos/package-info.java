@@ -3,7 +3,5 @@
  * dev.ordeal.harness.target.paxos.PaxosTarget} first. The harness uses it like any other system,
  * through its command line, configuration file and HTTP interface. Only the package {@code sim}
  * calls its code.
- *
- * <p>This package is API.
  */
 package dev.ordeal.harness.target.paxos;

@@ -1,7 +1,5 @@
 /**
  * A listener that the members load by their configuration. Their process has only Hazelcast and
  * this class, so nothing here uses Ordeal.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.target.hazelcast.node;

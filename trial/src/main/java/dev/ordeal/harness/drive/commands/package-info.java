@@ -30,7 +30,5 @@
  *       {@code FailedRun} makes the {@code Diagnosis}, and {@code Warnings} finds what a stack did
  *       wrong although it recovered.
  * </ul>
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.drive.commands;

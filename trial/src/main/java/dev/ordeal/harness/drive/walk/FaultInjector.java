@@ -43,7 +43,7 @@ import java.util.function.Consumer;
  * disk, and at most one partition and one delay at a time. A simulation can delay a single link
  * beside that.
  */
-public class FaultInjector {
+public final class FaultInjector {
   private static final long MILLI = 1_000_000;
   private static final String PARTITION = Way.CUT.fault();
   private static final String DELAY = "delay";
@@ -106,7 +106,7 @@ public class FaultInjector {
 
   private int numbers;
 
-  protected FaultInjector(RunningTrial trial) {
+  public FaultInjector(RunningTrial trial) {
     this(trial, Optional.empty());
   }
 

@@ -1,7 +1,5 @@
 /**
  * Carries out the steps of a walk. Read first: {@link dev.ordeal.harness.drive.walk.Walker}, then
  * {@link dev.ordeal.harness.drive.walk.FaultInjector}, which simulation tests use too.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.drive.walk;

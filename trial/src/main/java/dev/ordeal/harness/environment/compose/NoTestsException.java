@@ -1,8 +1,6 @@
 package dev.ordeal.harness.environment.compose;
 
-/**
- * Says that a Compose file has nothing by which a recovery could be judged. This type is internal.
- */
+/** Says that a Compose file has nothing by which a recovery could be judged. */
 public final class NoTestsException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,5 @@
  * Turns a stack into a target. {@code ComposeTarget} chooses its nodes and tests. For the
  * simulator, {@code ComposeSnapshot} asks Compose and the engine, and {@code SimulatedStack}
  * describes the containers.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.compose;

@@ -6,11 +6,7 @@ import dev.ordeal.harness.target.Launch;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Launches each copy of a Compose stack in a {@link DockerEnvironment} of its own.
- *
- * <p>This type is internal.
- */
+/** Launches each copy of a Compose stack in a {@link DockerEnvironment} of its own. */
 public final class DockerCopies extends StackCopies {
   public DockerCopies(boolean isAlone) {
     super(isAlone);

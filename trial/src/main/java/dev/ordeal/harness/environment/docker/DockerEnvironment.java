@@ -47,8 +47,6 @@ import java.util.stream.Collectors;
  * Runs each node in a container, on the engine of this machine or on several that the user names;
  * see {@code docs/reference/environments.md}. The containers can also come from Compose.
  * Thread-safe.
- *
- * <p>This type is API.
  */
 public final class DockerEnvironment implements Environment {
   /** The setting that names the engines. */

@@ -2,7 +2,5 @@
  * The environments that run a cluster in containers. Start with {@link
  * dev.ordeal.harness.environment.docker.DockerEnvironment}. It leaves Ordeal's own containers to
  * the package {@code cluster}, and all others to the package {@code compose}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.docker;

@@ -1,7 +1,5 @@
 /**
  * Keeps track of what the real copies of a stack send to hosts outside, and does no I/O. Read
  * {@link dev.ordeal.harness.environment.egress.EgressPolicy} first.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.egress;

@@ -2,7 +2,5 @@
  * Unpacks container images for the simulation, which needs no engine to run them. Start with {@link
  * dev.ordeal.harness.environment.image.ImageCache}. An image is identified by the digest of its
  * configuration, which covers the layers and does not depend on how they were stored or compressed.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.image;

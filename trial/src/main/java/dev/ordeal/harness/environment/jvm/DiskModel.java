@@ -4,11 +4,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * What a power failure leaves of the files of simulated programs.
- *
- * <p>This type is internal.
- */
+/** What a power failure leaves of the files of simulated programs. */
 public enum DiskModel {
   /** The data that was synced, and all renames and deletions. */
   FORCED,

@@ -10,11 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/**
- * How a simulated container runs its {@code java}.
- *
- * <p>This type is internal.
- */
+/** How a simulated container runs its {@code java}. */
 public enum ImageJava {
   /** On the image's JVM, with the command as it is. */
   OWN,

@@ -581,12 +581,6 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
-  @Deprecated
-  public List<String> crashesSince(long nanos) {
-    return compose.map(services -> services.crashesSince(nanos)).orElse(List.of());
-  }
-
-  @Override
   public void killForGood(String service) {
     compose.orElseThrow().kill(service);
   }

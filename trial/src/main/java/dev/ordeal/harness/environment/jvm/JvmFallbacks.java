@@ -9,8 +9,6 @@ import java.util.concurrent.Callable;
 /**
  * The programs of the running trial that have turned out to need their image's JVM. The trial then
  * begins again. The next one knows nothing of them, so a seed runs alike in every worker.
- *
- * <p>This type is internal.
  */
 public final class JvmFallbacks {
   /** By main class. */

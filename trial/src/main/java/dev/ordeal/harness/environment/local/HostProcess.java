@@ -22,8 +22,6 @@ import java.util.stream.Stream;
 
 /**
  * A user's command on this machine. It has the tags of a node, so that its orphans can be found.
- *
- * <p>This type is internal.
  */
 public final class HostProcess implements Containers.Execution {
   private final Process process;

@@ -38,8 +38,6 @@ import java.util.Set;
 /**
  * Runs nodes as processes on this machine. Each has its own loopback address, and every link passes
  * through a proxy that can cut it. Needs only Linux, or any Unix for nodes on stdin and stdout.
- *
- * <p>This type is API.
  */
 public final class LocalEnvironment implements Environment {
   private static final Log LOG = Log.of(LocalEnvironment.class);

@@ -4,7 +4,5 @@
  * read {@code LocalNode} and {@code Partition} for the faults, {@code LoopbackBlock} for the
  * addresses, and the package {@code link} for the proxies. Needs Linux: all of 127.0.0.0/8 is the
  * loopback interface, and {@code /proc} shows whether a fault took effect.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.local;

@@ -7,7 +7,5 @@
  * own evidence. A fault that names an unknown node changes nothing. A repair of a disk or a join
  * starts a process that has exited by itself, but not one that another fault has ended. Only nodes
  * that run and are not paused are asked for the leader.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.real;

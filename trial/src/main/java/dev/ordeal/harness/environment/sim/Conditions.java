@@ -15,8 +15,6 @@ import java.util.Map;
  * Defines how the simulated world behaves without injected faults: by default like a small data
  * centre on a bad day. Probabilities are per million.
  *
- * <p>This type is API.
- *
  * @param linkNanosMin the minimum latency of links between nodes. Each link's latency is drawn once
  *     between this and {@code linkNanosMax}, and each message takes up to twice that
  * @param loss the probability that a message between nodes is lost

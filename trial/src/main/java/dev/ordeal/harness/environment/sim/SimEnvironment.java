@@ -30,11 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/**
- * Simulates a cluster in one thread and in virtual time, from the plan's seed.
- *
- * <p>This type is API.
- */
+/** Simulates a cluster in one thread and in virtual time, from the plan's seed. */
 public final class SimEnvironment implements Environment {
   /**
    * The setting that runs a trial again whatever its verdict, and fails it if the trace differs.

@@ -5,7 +5,5 @@
  * and {@code PowerLossDisk}. To stay reproducible, no code here may read a real clock, use another
  * source of random numbers, start a thread or iterate over unordered collections. It depends on no
  * particular target, only on {@link dev.ordeal.harness.target.SimulatedTarget}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.sim;

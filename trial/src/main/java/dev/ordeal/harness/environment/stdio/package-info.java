@@ -3,7 +3,5 @@
  * dev.ordeal.harness.environment.stdio.StdioDeployment}, then read {@code MessageNetwork}. The
  * programs run in real time ({@code environment.local}) or in virtual time ({@code
  * environment.traced}); all else is the same.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.stdio;

@@ -3,7 +3,5 @@
  * are traced with ptrace: they get their time and random numbers from the simulation, and run only
  * while they have something to do. Start with {@code TracedHost}; each start of a node gets a
  * {@code StdioKernel}. Linux on x86-64 or arm64.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.traced;

@@ -2,7 +2,5 @@
  * Runs the simulator's JVM in a container where Linux or JDK 25 is missing. Read {@code WorkerHost}
  * and {@code WorkerContainer}. It uses the command {@code docker}, since a project need not have
  * Testcontainers.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.worker;

@@ -3,7 +3,5 @@
  * {@link dev.ordeal.harness.recovery.calls.RecordedRun} follows one run, and a {@link
  * dev.ordeal.harness.recovery.calls.CallMap} has the calls that all runs make. Recorded bytes stay
  * in memory; only the names of {@link dev.ordeal.harness.recovery.calls.CallNames} are stored.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.recovery.calls;

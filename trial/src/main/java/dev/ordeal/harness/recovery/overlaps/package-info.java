@@ -2,7 +2,5 @@
  * Asks whether the requests of an application are linearizable, with the application as its own
  * model: whatever it answers to overlapping requests, it must also answer to some order of them,
  * one at a time.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.recovery.overlaps;

@@ -9,8 +9,6 @@ import java.util.Set;
 /**
  * How far a search of real copies is.
  *
- * <p>This type is internal.
- *
  * @param activity says what the copies are doing
  * @param left empty until the tests have passed
  * @param pending the failures that are understood, and whose long wait still runs

@@ -4,7 +4,5 @@
  * repeated and the load that the stack carries, and a {@link
  * dev.ordeal.harness.recovery.traffic.RequestStream} sends them. The stream runs on a clock of its
  * own, since a fault can block the trial's loop for seconds.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.recovery.traffic;

@@ -2,7 +2,5 @@
  * A target that a YAML file describes. Start with {@link
  * dev.ordeal.harness.target.file.TargetFile}, which reads it. {@code HttpApi}, {@code SqlApi} and
  * {@code ClientProgram} are the kinds of client.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.target.file;

@@ -2,7 +2,5 @@
  * Finds jars in Maven repositories. Read first: {@link
  * dev.ordeal.harness.target.maven.MavenArtifacts}. Targets use it through {@link
  * dev.ordeal.harness.target.ClassPath}.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.target.maven;

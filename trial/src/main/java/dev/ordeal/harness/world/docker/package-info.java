@@ -2,7 +2,5 @@
  * Answers the Docker Engine API inside a simulation test, so that the containers of Testcontainers
  * become simulated nodes. Read {@link dev.ordeal.harness.world.docker.SimulatedEngine} first. All
  * of it runs in the scheduler's thread.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.world.docker;

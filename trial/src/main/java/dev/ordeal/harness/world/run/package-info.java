@@ -2,7 +2,5 @@
  * Runs simulation tests. Read first: {@link dev.ordeal.harness.world.run.TestSearch}, which tries
  * seeds and shrinks a failure, then {@code RunningTest}, which is one run in the JVM that
  * simulates.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.world.run;

@@ -3,7 +3,5 @@
  * the contract of {@code dev.ordeal.node.paxos}. Read {@link
  * dev.ordeal.harness.target.paxos.sim.SimulatedPaxos} first. This is the only package of the
  * harness that calls the node's code.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.target.paxos.sim;

@@ -6,11 +6,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.target.Target;
 
-/**
- * The images on which Ordeal builds its own, so trials in containers need them.
- *
- * <p>This type is internal.
- */
+/** The images on which Ordeal builds its own, so trials in containers need them. */
 public final class BaseImage {
   private static final String NAME = "debian:bookworm-slim";
 

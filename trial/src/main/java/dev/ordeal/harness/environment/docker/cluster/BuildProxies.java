@@ -11,8 +11,6 @@ import java.util.TreeMap;
 /**
  * The proxies in Docker's {@code config.json}. The command {@code docker} passes them to a build as
  * arguments; the engine does not know them.
- *
- * <p>This type is internal.
  */
 public record BuildProxies(Path config) {
   private static final List<String> KINDS = List.of("http", "https", "ftp", "all", "no");

@@ -30,8 +30,6 @@ import java.util.Set;
 /**
  * Carries what the clients beside a node send to the other nodes, so that a partition can cut it.
  * Packet rules cannot tell these clients apart, because all of them run in the harness.
- *
- * <p>This type is internal.
  */
 public final class ClientRelays implements AutoCloseable {
   private static final Duration ANSWER = Duration.ofMillis(500);

@@ -34,11 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
-/**
- * Launches a cluster: creates its containers, starts the processes and returns the deployment.
- *
- * <p>This type is internal.
- */
+/** Launches a cluster: creates its containers, starts the processes and returns the deployment. */
 public record ClusterLauncher(
     Machines machines,
     ExecutorService workers,

@@ -16,11 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/**
- * What all clusters in containers have in common, whoever has created the containers.
- *
- * <p>This type is internal.
- */
+/** What all clusters in containers have in common, whoever has created the containers. */
 public abstract class ContainerDeployment implements Deployment {
   private static final Duration READY_LIMIT = Duration.ofSeconds(5);
 

@@ -16,8 +16,6 @@ import java.util.concurrent.Executor;
 /**
  * Cuts links between nodes, and tests every link in each direction: all nodes send probes to each
  * other, and then each reports the probes that it received.
- *
- * <p>This type is internal.
  */
 public final class CutLinks implements RealLinks.Cuts {
   private static final int PROBES = 3;

@@ -15,11 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
-/**
- * Finds the containers, volumes and networks of trials by their labels, and removes them.
- *
- * <p>This type is internal.
- */
+/** Finds the containers, volumes and networks of trials by their labels, and removes them. */
 public final class DockerCleanup {
   private static final int ATTEMPTS = 20;
   private static final int RETRY_MILLIS = 250;

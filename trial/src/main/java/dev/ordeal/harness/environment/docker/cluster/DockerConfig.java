@@ -11,11 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The folder with the settings of the command {@code docker}.
- *
- * <p>This type is internal.
- */
+/** The folder with the settings of the command {@code docker}. */
 public record DockerConfig(Path folder) {
   static final String HOST = "DOCKER_HOST";
   static final String CONTEXT = "DOCKER_CONTEXT";

@@ -38,8 +38,6 @@ import org.testcontainers.utility.TestcontainersConfiguration;
  *
  * <p>Testcontainers is used for the search only. Its reaper is not started: the environment labels
  * everything it creates, and finds and removes it by these labels.
- *
- * <p>This type is internal.
  */
 public final class DockerEngine {
   /** Only an engine that hangs uses it up: a missing one is noticed at once. */

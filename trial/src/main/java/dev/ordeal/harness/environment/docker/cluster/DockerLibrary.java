@@ -6,8 +6,6 @@ import java.util.Optional;
 
 /**
  * Says whether the program has Testcontainers, without which most classes here cannot be loaded.
- *
- * <p>This type is internal.
  */
 public final class DockerLibrary {
   private static final Library TESTCONTAINERS =

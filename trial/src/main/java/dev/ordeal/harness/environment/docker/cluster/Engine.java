@@ -11,8 +11,6 @@ import java.util.Optional;
 /**
  * A container engine, and where its containers are reached.
  *
- * <p>This type is internal.
- *
  * @param name its address, as the user gave it; empty for the one that was found on this machine
  * @param host the host on which it publishes ports
  * @param endpoint how other programs reach it, if it was found on this machine

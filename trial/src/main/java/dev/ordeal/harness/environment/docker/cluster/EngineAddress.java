@@ -19,8 +19,6 @@ import org.testcontainers.dockerclient.TransportConfig;
  *
  * <p>As for the command {@code docker}, {@code DOCKER_TLS_VERIFY} and {@code DOCKER_CERT_PATH} say
  * whether {@code tcp} uses TLS, and where the certificates are.
- *
- * <p>This type is internal.
  */
 public record EngineAddress(URI uri) {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(30);

@@ -7,8 +7,6 @@ import org.testcontainers.dockerclient.TransportConfig;
 /**
  * How other programs reach the engine that was found on this machine.
  *
- * <p>This type is internal.
- *
  * @param address its address, as in {@code DOCKER_HOST}
  * @param certificates the folder with the certificates, if it is reached with TLS
  * @param isDockersChoice whether the command {@code docker} uses it without being told

@@ -2,11 +2,7 @@ package dev.ordeal.harness.environment.docker.cluster;
 
 import java.net.SocketException;
 
-/**
- * Turns exceptions from the container engine into messages.
- *
- * <p>This type is internal.
- */
+/** Turns exceptions from the container engine into messages. */
 public final class EngineError {
   private static final int LONGEST = 300;
 

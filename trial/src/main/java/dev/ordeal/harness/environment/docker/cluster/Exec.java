@@ -10,11 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs commands in a running container and returns their output.
- *
- * <p>This type is internal.
- */
+/** Runs commands in a running container and returns their output. */
 public final class Exec {
   private final DockerClient client;
 

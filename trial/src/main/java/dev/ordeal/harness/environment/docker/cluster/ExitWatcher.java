@@ -16,11 +16,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Watches for processes that exit by themselves, and logs them.
- *
- * <p>This type is internal.
- */
+/** Watches for processes that exit by themselves, and logs them. */
 public final class ExitWatcher implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ExitWatcher.class);
 

@@ -29,8 +29,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Builds images from Dockerfiles, and reuses them. The tag contains a hash of the Dockerfile and
  * its context, so a changed image is built anew.
- *
- * <p>This type is internal.
  */
 public final class Images {
   private static final Logger log = LoggerFactory.getLogger(Images.class);

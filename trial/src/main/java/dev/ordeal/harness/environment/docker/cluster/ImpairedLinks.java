@@ -14,11 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
-/**
- * Adds packet loss or delay to links between nodes, and measures the effect with probes.
- *
- * <p>This type is internal.
- */
+/** Adds packet loss or delay to links between nodes, and measures the effect with probes. */
 public final class ImpairedLinks implements RealLinks.Impairments {
   /** Enough to estimate the share of lost packets. */
   private static final int PROBES = 100;

@@ -5,11 +5,7 @@ import dev.ordeal.nemesis.Capability;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Tries the packet rules that faults need, before a trial begins.
- *
- * <p>This type is internal.
- */
+/** Tries the packet rules that faults need, before a trial begins. */
 public final class KernelCheck {
   /** An address that no node has; it is reserved for documentation. */
   private static final String NO_NODE = "192.0.2.1";

@@ -7,8 +7,6 @@ import java.util.Map;
 /**
  * The labels on every container, volume and network of a trial. They are the only way to find them
  * again.
- *
- * <p>This type is internal.
  */
 public record Labels(String trial, HarnessId harness) {
   /** The trial's cluster. */

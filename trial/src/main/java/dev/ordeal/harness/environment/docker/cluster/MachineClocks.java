@@ -9,8 +9,6 @@ import java.util.Map;
  * How far the clocks of a trial's machines are apart. A probe carries the time of its sender, so
  * without this its travel time could not be measured on another machine.
  *
- * <p>This type is internal.
- *
  * @param raw by receiver and sender, the difference between arrival and departure of the fastest
  *     probe, each by the clock of its own machine
  */

@@ -11,8 +11,6 @@ import java.util.concurrent.Executor;
 /**
  * The machines of one trial, usually a single one. Its nodes are dealt to their engines in turn.
  *
- * <p>This type is internal.
- *
  * @param engines the engines; the first one manages the networks that connect them
  * @param nodes the nodes, in order
  */

@@ -18,8 +18,6 @@ import java.util.function.BiFunction;
  * certainly did not happen. The proxy behind a published port accepts the operation and then drops
  * the connection, so the outcome is unknown. A route works if each network container answers on it
  * with the node's name; another network may use the same addresses.
- *
- * <p>This type is internal.
  */
 public final class NodeAccess {
   private static final int CONNECT_MILLIS = 500;

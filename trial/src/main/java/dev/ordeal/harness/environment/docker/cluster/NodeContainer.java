@@ -29,8 +29,6 @@ import java.util.function.Supplier;
  *
  * <p>Each action returns the state that the engine reports afterwards and, if possible, the answer
  * of the process. An action that has no effect, such as killing a dead process, is no error.
- *
- * <p>This type is internal.
  */
 public final class NodeContainer implements RealNode {
   public static final Duration END_LIMIT = Duration.ofSeconds(10);

@@ -26,11 +26,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
-/**
- * Reads the logs of nodes: standard output and error, and log files in their containers.
- *
- * <p>This type is internal.
- */
+/** Reads the logs of nodes: standard output and error, and log files in their containers. */
 public final class NodeLogs {
   private static final int LIMIT_SECONDS = 60;
   private static final int TRACE_LINES = 100;

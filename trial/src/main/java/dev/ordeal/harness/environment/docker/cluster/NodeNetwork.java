@@ -17,8 +17,6 @@ import java.util.concurrent.TimeUnit;
  * its published ports and its packet rules when it is killed, and the rules are in force before a
  * restarted process sends its first packet. Rules can also be changed, and probes received, while
  * the process is killed or paused.
- *
- * <p>This type is internal.
  */
 public final class NodeNetwork {
   public static final String PROGRAM = "ordeal-network";

@@ -22,8 +22,6 @@ import java.util.stream.Stream;
  * <p>The receiver drops or delays incoming packets by the sender's address. The opposite direction
  * is not affected. While a receiver has no network to hold its rules, its senders drop the packets
  * that those rules would apply to.
- *
- * <p>This type is internal.
  */
 public final class PacketRules {
   private static final int ALL = 1_000_000;

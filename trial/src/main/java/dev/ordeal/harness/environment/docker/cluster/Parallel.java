@@ -11,11 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/**
- * Runs the same function for several nodes in parallel.
- *
- * <p>This type is internal.
- */
+/** Runs the same function for several nodes in parallel. */
 public final class Parallel {
   private Parallel() {}
 

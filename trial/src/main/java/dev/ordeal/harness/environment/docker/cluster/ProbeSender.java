@@ -14,8 +14,6 @@ import java.util.function.BiPredicate;
  *
  * <p>A probe is a datagram to a listener in the receiver's network namespace. It passes the same
  * packet rules as the target's traffic. It needs no reply, so each direction is tested by itself.
- *
- * <p>This type is internal.
  */
 public final class ProbeSender {
   private static final NodeNetwork.Seen NONE = new NodeNetwork.Seen(0, ImpairmentEvidence.NEVER);

@@ -12,8 +12,6 @@ import java.util.Map;
 /**
  * Checks that engines belong to one swarm, whose networks connect containers on different machines.
  * Nothing else of a swarm is used: its services would restart what a fault has killed.
- *
- * <p>This type is internal.
  */
 public final class Swarm {
   private Swarm() {}

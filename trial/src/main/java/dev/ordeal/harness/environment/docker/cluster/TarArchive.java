@@ -11,11 +11,7 @@ import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/**
- * Builds a tar archive in memory, the format in which container engines accept files.
- *
- * <p>This type is internal.
- */
+/** Builds a tar archive in memory, the format in which container engines accept files. */
 public final class TarArchive {
   private static final int READABLE = 0644;
   private static final int EXECUTABLE = 0755;

@@ -11,7 +11,5 @@
  * Packet loss counts as in force when at least half of the requested share is lost, and as healed
  * below a quarter. When a delay ends, held packets leave at once and in order; a partition drops
  * them.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.docker.cluster;

@@ -50,8 +50,6 @@ import org.testcontainers.containers.ContainerState;
  * <p>Clients connect to the containers' own addresses. A published port would change whenever a
  * killed container starts again.
  *
- * <p>This type is internal.
- *
  * @param hint appended to the error message if a container cannot be a node
  * @param commands empty unless test commands take the place of clients
  * @param guard empty unless Ordeal has started the containers

@@ -40,8 +40,6 @@ import java.util.stream.Stream;
 /**
  * A Compose file, and the files that override it. Only Compose reads them.
  *
- * <p>This type is internal.
- *
  * @param files at least one
  * @param leftOut the services that are not started
  * @param added the services that are started although their profile is off, with those that they

@@ -37,8 +37,6 @@ import org.testcontainers.containers.ContainerState;
 /**
  * The Compose services that are a trial's nodes. They come from a file, and are then started for
  * the trial and removed afterwards, or from a project that is already running.
- *
- * <p>This type is internal.
  */
 public final class ComposeServices {
   public static final String COMPOSE = "compose";

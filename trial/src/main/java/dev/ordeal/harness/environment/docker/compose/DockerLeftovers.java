@@ -18,8 +18,6 @@ import java.util.Map;
 
 /**
  * Finds the containers, volumes and networks of trials whose harness ran on this host and has died.
- *
- * <p>This type is internal.
  */
 public final class DockerLeftovers {
   private DockerLeftovers() {}

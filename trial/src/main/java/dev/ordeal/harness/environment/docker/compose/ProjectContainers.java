@@ -14,11 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.testcontainers.containers.ContainerState;
 
-/**
- * Finds the running containers of a Compose file by the labels that Compose gives them.
- *
- * <p>This type is internal.
- */
+/** Finds the running containers of a Compose file by the labels that Compose gives them. */
 public final class ProjectContainers {
   static final String PROJECT = "com.docker.compose.project";
   static final String SERVICE = "com.docker.compose.service";

@@ -16,8 +16,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /**
  * What the copies of one Compose stack share while a search lasts: the ports on this machine, and
  * the names of containers, which only one copy could have. Thread-safe.
- *
- * <p>This type is internal.
  */
 public abstract class StackCopies implements RealStack.Copies {
   /** The tests on the host run one at a time, and Docker has addresses for about 30 networks. */

@@ -22,8 +22,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * What a running copy of a stack uses, and what its engine has.
  *
- * <p>This type is internal.
- *
  * @param bytes zero if the engine does not count memory
  * @param cores how many it keeps busy
  * @param work the processor time of its containers so far, and the time that its jobs have run

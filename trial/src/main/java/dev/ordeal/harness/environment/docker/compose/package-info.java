@@ -2,7 +2,5 @@
  * Runs a trial in containers that Compose or a test has created. Start with {@code
  * ComposeServices}, which starts a copy of the user's project, and {@code Borrower}, which makes a
  * cluster of such containers.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.docker.compose;

@@ -20,8 +20,6 @@ import java.util.Optional;
  * Holds ports of this machine's loopback addresses, and forwards each to a server that can change.
  * It reads no protocol, and keeps at most one buffer for each direction of a connection.
  * Thread-safe.
- *
- * <p>This type is internal.
  */
 public final class PortRelay implements AutoCloseable {
   private static final int FIRST_UNPRIVILEGED = 1024;

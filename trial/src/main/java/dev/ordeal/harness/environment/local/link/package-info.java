@@ -22,7 +22,5 @@
  * sender in the open direction never runs out of window. And after the heal held data flows at
  * once, while TCP may wait for its next retransmission. Nothing here depends on targets or
  * processes.
- *
- * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.local.link;
