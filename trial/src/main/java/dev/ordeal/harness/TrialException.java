@@ -1,5 +1,6 @@
 package dev.ordeal.harness;
 
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.report.secret.Secrets;
 
 /** Says in one line why a trial came to no verdict, and whose fault that is. */
@@ -30,6 +31,17 @@ public final class TrialException extends Exception {
   public TrialException(Kind kind, String message, Throwable cause) {
     super(Secrets.masked(String.valueOf(message)), cause);
     this.kind = kind;
+  }
+
+  /** Returns the failure of an environment as the end of a trial. */
+  public static TrialException of(EnvironmentException failure) {
+    Kind kind =
+        switch (failure.kind()) {
+          case REFUSED -> Kind.REFUSED;
+          case NEVER_READY -> Kind.NEVER_READY;
+          case FAILED -> Kind.FAILED;
+        };
+    return new TrialException(kind, failure.getMessage(), failure);
   }
 
   /** Returns why there is no verdict. */

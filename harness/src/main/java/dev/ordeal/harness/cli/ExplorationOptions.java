@@ -1,7 +1,6 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.environment.docker.compose.ComposeFiles;
-import dev.ordeal.harness.environment.kubernetes.KubernetesTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.search.SpaceOptions;
@@ -94,13 +93,8 @@ final class ExplorationOptions {
 
   ExplorationSpace onKubernetes(
       Registry registry, HostAccess host, String manifests, List<String> ports) {
-    return KubernetesTarget.space(
-        manifests,
-        ports,
-        chosen(null, ExplorationSpace.DEFAULT, /* isStack= */ true),
-        registry,
-        host,
-        settings.all());
+    return chosen(null, ExplorationSpace.DEFAULT, /* isStack= */ true)
+        .onKubernetes(manifests, ports, registry, host, settings.all());
   }
 
   Registry registry() {

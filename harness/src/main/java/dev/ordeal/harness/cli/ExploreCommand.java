@@ -233,7 +233,7 @@ final class ExploreCommand implements Callable<Integer> {
     } catch (IllegalArgumentException | LaterVersionException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     } catch (EnvironmentException e) {
-      throw new CommandFailure(ExitCode.of(e.ofTrial().kind()), e.getMessage(), e);
+      throw new CommandFailure(ExitCode.of(TrialException.of(e).kind()), e.getMessage(), e);
     } catch (TrialException e) {
       throw new CommandFailure(ExitCode.of(e.kind()), e.getMessage(), e);
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.docker.compose.ResolvedCompose;
 import dev.ordeal.harness.registry.Registry;
@@ -79,7 +80,7 @@ final class InitCommand implements Callable<Integer> {
       out.flush();
       return ExitCode.VALID;
     } catch (EnvironmentException e) {
-      throw new CommandFailure(ExitCode.of(e.ofTrial().kind()), e.getMessage(), e);
+      throw new CommandFailure(ExitCode.of(TrialException.of(e).kind()), e.getMessage(), e);
     } catch (FileAlreadyExistsException e) {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS, target + " exists already: name another file with --target", e);

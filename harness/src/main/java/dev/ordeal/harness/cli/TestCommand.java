@@ -210,7 +210,7 @@ final class TestCommand implements Callable<Integer> {
           .environmentSettings(Map.of(DockerEnvironment.SERVICES, String.join(",", nodes)))
           .plan();
     } catch (EnvironmentException e) {
-      throw new CommandFailure(ExitCode.of(e.ofTrial().kind()), e.getMessage(), e);
+      throw new CommandFailure(ExitCode.of(TrialException.of(e).kind()), e.getMessage(), e);
     }
   }
 

@@ -256,7 +256,7 @@ public final class Confirming {
               : WatchedContainers.of(events);
       return attempt(where, Optional.of(threads), ofFailure, listener);
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.nightly;
 
-import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.file.FileException;
@@ -38,7 +37,7 @@ public record Configuration(String label, TrialPlan plan) {
     try {
       plan.environment().check(plan.target());
     } catch (EnvironmentException e) {
-      if (e.ofTrial().kind() == TrialException.Kind.REFUSED) {
+      if (e.kind() == EnvironmentException.Kind.REFUSED) {
         throw new FileException(label + ": " + e.getMessage(), e);
       }
     }

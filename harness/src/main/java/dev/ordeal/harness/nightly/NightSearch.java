@@ -1,6 +1,5 @@
 package dev.ordeal.harness.nightly;
 
-import dev.ordeal.harness.environment.kubernetes.KubernetesTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
@@ -148,8 +147,8 @@ record NightSearch(
                 word("context"));
         return word("kubernetes")
             .map(files ->
-                KubernetesTarget.space(
-                    files, word("port").stream().toList(), options, registry, host, settings))
+                options.onKubernetes(
+                    files, word("port").stream().toList(), registry, host, settings))
             .orElseGet(() -> options.onDocker(registry, host, settings));
       }
       if (word("command").or(() -> word("share")).isPresent()) {

@@ -1,17 +1,23 @@
 package dev.ordeal.harness.environment;
 
-import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.egress.SharedHosts;
 
 /** Explains in one line why an environment cannot do something, and how to fix it. */
 public final class EnvironmentException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private TrialException.Kind kind = TrialException.Kind.FAILED;
+  /** Whose fault it is. */
+  public enum Kind {
+    REFUSED,
+    NEVER_READY,
+    FAILED
+  }
+
+  private Kind kind = Kind.FAILED;
 
   /** Returns an exception for what no machine could do, so that the user must choose otherwise. */
   public static EnvironmentException refusal(String message, Throwable cause) {
-    return new EnvironmentException(message, cause).as(TrialException.Kind.REFUSED);
+    return new EnvironmentException(message, cause).as(Kind.REFUSED);
   }
 
   /** The same without a cause. */
@@ -28,17 +34,16 @@ public final class EnvironmentException extends Exception {
 
   /** Returns an exception for a system that does not start, although the environment works. */
   public static EnvironmentException neverReady(String message) {
-    return new EnvironmentException(message).as(TrialException.Kind.NEVER_READY);
+    return new EnvironmentException(message).as(Kind.NEVER_READY);
   }
 
-  private EnvironmentException as(TrialException.Kind chosen) {
+  private EnvironmentException as(Kind chosen) {
     kind = chosen;
     return this;
   }
 
-  /** Returns this as the end of a trial. */
-  public TrialException ofTrial() {
-    return new TrialException(kind, getMessage(), this);
+  public Kind kind() {
+    return kind;
   }
 
   /** Creates an exception with the line that users read. */

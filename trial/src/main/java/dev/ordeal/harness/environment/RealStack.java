@@ -8,19 +8,11 @@ import dev.ordeal.harness.target.TargetAbilities;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /** A stack that can run as real copies, which its own tests judge. */
 public interface RealStack extends ServicesTarget {
-  /** Reads stacks that are not Compose files. It is listed in {@code META-INF/services}. */
-  interface Reader {
-    /** Returns the stack of these settings, if they are of its kind. */
-    Optional<Target> read(Map<String, Object> settings);
-  }
-
   /** What the copies of a stack share while a search lasts. Thread-safe. */
   interface Copies extends AutoCloseable {
     /** The {@link #obstacle} of a stack that uses something of the user's. */
@@ -100,13 +92,6 @@ public interface RealStack extends ServicesTarget {
   /** Returns what a target may use on this machine; empty unless it is a stack that runs really. */
   static Optional<HostAccess> hostOf(Target target) {
     return of(target).flatMap(RealStack::host);
-  }
-
-  /** Returns the stack that a {@link Reader} finds in the settings of a scenario. */
-  static Optional<Target> read(Map<String, Object> settings) {
-    return ServiceLoader.load(Reader.class).stream()
-        .flatMap(each -> each.get().read(settings).stream())
-        .findFirst();
   }
 
   /** Returns what it may use on this machine; empty if it was made for the simulator. */

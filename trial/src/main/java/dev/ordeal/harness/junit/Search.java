@@ -365,7 +365,7 @@ public final class Search {
     try {
       new SimEnvironment().check(space.target());
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     }
     return space.dated();
   }

@@ -12,8 +12,6 @@ import java.util.Map;
  *     start
  */
 public record Baseline(long runNanos, Map<String, Long> startNanos) {
-  /** Every wait is at least this much longer than what was measured or asked for. */
-  public static final Duration SLACK = Duration.ofSeconds(30);
 
   /** With the pause before the next run, a suspicion of a quick stack comes within a minute. */
   private static final Duration LATEST_SUSPICION = Duration.ofSeconds(40);
@@ -25,12 +23,12 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
 
   /** Returns the time after which a run hangs. */
   public Duration runLimit() {
-    return SLACK.plusNanos(3 * runNanos).truncatedTo(ChronoUnit.SECONDS);
+    return RecoveryResult.SLACK.plusNanos(3 * runNanos).truncatedTo(ChronoUnit.SECONDS);
   }
 
   /** A start after a kill may take longer than the first one, as when it replays a log. */
   public long waitAfterRestart(String service) {
-    return SLACK.toNanos() + 2 * startNanos.getOrDefault(service, 0L);
+    return RecoveryResult.SLACK.toNanos() + 2 * startNanos.getOrDefault(service, 0L);
   }
 
   /** Returns about how long the stack takes to start. */
@@ -52,7 +50,7 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
     return startNanos.keySet().stream()
         .mapToLong(this::waitAfterRestart)
         .max()
-        .orElse(SLACK.toNanos());
+        .orElse(RecoveryResult.SLACK.toNanos());
   }
 
   /**
@@ -61,13 +59,13 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
    */
   public long suspicionNanos() {
     return Math.max(
-        startLength().plus(SLACK.dividedBy(6)).toNanos(),
+        startLength().plus(RecoveryResult.SLACK.dividedBy(6)).toNanos(),
         Math.min(LATEST_SUSPICION.toNanos(), longestWait() / 2));
   }
 
   /** Returns how long a stack that works is watched. */
   public Duration watchLength() {
     return Duration.ofNanos(
-        Math.max(Watch.LENGTH, Watch.usualRuns(runNanos) * runNanos) + runNanos);
+        Math.max(RecoveryResult.WATCH_NANOS, Watch.usualRuns(runNanos) * runNanos) + runNanos);
   }
 }

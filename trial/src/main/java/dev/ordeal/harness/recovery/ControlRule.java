@@ -22,7 +22,7 @@ public final class ControlRule implements Rule {
   public ControlRule(Baseline baseline, WalkStep.WatchSuite step, long fromNanos) {
     this(
         Math.max(step.runs(), 1 + Watch.usualRuns(baseline.runNanos())),
-        Math.max(step.nanos(), Watch.LENGTH),
+        Math.max(step.nanos(), RecoveryResult.WATCH_NANOS),
         fromNanos);
   }
 

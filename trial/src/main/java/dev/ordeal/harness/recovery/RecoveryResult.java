@@ -96,6 +96,12 @@ public record RecoveryResult(
     }
   }
 
+  /** Every wait is at least this much longer than what was measured or asked for. */
+  public static final Duration SLACK = Duration.ofSeconds(30);
+
+  /** The tests must keep passing for this long, until the next heartbeat of most services. */
+  public static final long WATCH_NANOS = Duration.ofSeconds(30).toNanos();
+
   /** Histories of earlier releases have no details, and name no other cause. */
   public RecoveryResult {
     details = Objects.requireNonNullElse(details, Details.NONE);
@@ -171,7 +177,7 @@ public record RecoveryResult(
    */
   public boolean contradicts(RecoveryResult suspicion, Duration limit) {
     return outcome.isPass()
-        && (suspicion.outcome.isFailure() || millis < limit.plus(Baseline.SLACK).toMillis());
+        && (suspicion.outcome.isFailure() || millis < limit.plus(SLACK).toMillis());
   }
 
   /** Returns it with another verdict, and with how many of its items were wrong. */
@@ -216,7 +222,7 @@ public record RecoveryResult(
     // Writes with an unknown outcome fill a page of the list too.
 
     return new WalkStep.WatchSuite(
-        runs, (settledMillis * 1_000_000 / Watch.LENGTH + 2) * Watch.LENGTH, 2 * items);
+        runs, (settledMillis * 1_000_000 / WATCH_NANOS + 2) * WATCH_NANOS, 2 * items);
   }
 
   /** Returns the result in a history, if its trial got that far. */

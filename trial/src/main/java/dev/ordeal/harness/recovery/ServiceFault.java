@@ -135,7 +135,7 @@ public enum ServiceFault {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       return lasting(
-          new WalkStep.Slow(WalkStep.Part.LINKS, service.nodes(), Watch.SECOND),
+          new WalkStep.Slow(WalkStep.Part.LINKS, service.nodes(), Duration.ofSeconds(1).toNanos()),
           new WalkStep.Fast());
     }
 
@@ -182,7 +182,7 @@ public enum ServiceFault {
     List<WalkStep> steps(Service service, List<Service> all) {
       return List.of(
           new WalkStep.JumpClocks(Duration.ofDays(1).toNanos()),
-          new WalkStep.Wait(10 * Watch.SECOND));
+          new WalkStep.Wait(Duration.ofSeconds(10).toNanos()));
     }
   },
   /** Its rows are hosts outside of the stack. */

@@ -8,9 +8,6 @@ import java.util.stream.Stream;
 final class Watch {
   static final long SECOND = 1_000_000_000L;
 
-  /** Long enough for the next heartbeat or poll of most services. */
-  static final long LENGTH = 30 * SECOND;
-
   /** A stack that fails a third of its runs passes ten in a row in under 2 % of its tries. */
   private static final int QUICK_RUNS = 10;
 
@@ -44,7 +41,9 @@ final class Watch {
 
   /** Returns how many runs must follow the first pass. */
   static int usualRuns(long runNanos) {
-    return (int) Math.max(SLOW_RUNS, Math.min(QUICK_RUNS, LENGTH / Math.max(1, runNanos)));
+    return (int)
+        Math.max(
+            SLOW_RUNS, Math.min(QUICK_RUNS, RecoveryResult.WATCH_NANOS / Math.max(1, runNanos)));
   }
 
   /** Returns the pause after a failed run, when runs have failed for this long. */
@@ -90,7 +89,7 @@ final class Watch {
 
   long nextRunNanos() {
     return last().isGood()
-        ? recoveredAtNanos() + streak * LENGTH / furtherRuns()
+        ? recoveredAtNanos() + streak * RecoveryResult.WATCH_NANOS / furtherRuns()
         : last().endedNanos() + pause(last().endedNanos() - firstOfStreak().beganNanos());
   }
 

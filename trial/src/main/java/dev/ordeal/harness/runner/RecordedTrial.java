@@ -64,7 +64,7 @@ public record RecordedTrial(long invoked, long completed) {
       RunLoop.run(plan, TrialScript.of(plan), deployment, counted, TrialListener.NONE, ready -> {});
       return new RecordedTrial(counted.invoked, counted.completed);
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     } catch (IOException e) {
       throw new TrialException(
           TrialException.Kind.FAILED, "cannot write " + history + ": " + e.getMessage(), e);

@@ -75,7 +75,7 @@ record Recording(
           deployment.loop().now(),
           deployment instanceof SimulatedPrograms programs ? programs.usedShortcuts() : Set.of());
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     } catch (IOException e) {
       throw new TrialException(TrialException.Kind.FAILED, "cannot keep the nodes' files: " + e, e);
     }

@@ -71,7 +71,7 @@ record SecondRun(Optional<String> difference, List<SentMessage> messages) {
       return new SecondRun(
           Optional.empty(), messages.stream().map(each -> each.since(run.begunAtNanos())).toList());
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     } catch (TrialException e) {
       if (e.kind() == TrialException.Kind.INTERRUPTED) {
         throw e;

@@ -60,7 +60,7 @@ public record SimulatedState(
       // A simulation whose budget is used up answers no questions.
       return state.getNow(new SimulatedState(List.of(), Map.of(), worthKeeping(events)));
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);

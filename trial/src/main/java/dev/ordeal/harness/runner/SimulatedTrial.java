@@ -147,7 +147,7 @@ public record SimulatedTrial(
       long origin = begun[0].begunAtNanos();
       return deployment.violations().stream().findFirst().map(each -> each.since(origin));
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     }
   }
 

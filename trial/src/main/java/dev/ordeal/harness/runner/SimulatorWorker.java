@@ -63,7 +63,7 @@ final class SimulatorWorker implements AutoCloseable {
     } catch (IOException e) {
       throw process.lost(e);
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     } finally {
       if (!usable) {
         close();

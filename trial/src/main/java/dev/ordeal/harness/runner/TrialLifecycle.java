@@ -240,14 +240,14 @@ public final class TrialLifecycle {
       } catch (IllegalArgumentException e) {
         throw new TrialException(TrialException.Kind.REFUSED, e.getMessage(), e);
       } catch (EnvironmentException e) {
-        throw e.ofTrial();
+        throw TrialException.of(e);
       }
     }
     refuse(refusal(plan, script));
     try {
       plan.environment().check(plan.target());
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     }
   }
 
@@ -264,7 +264,7 @@ public final class TrialLifecycle {
         listener.said("removed leftovers of a harness that was killed: " + leftover.words());
       }
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     }
   }
 
@@ -382,7 +382,7 @@ public final class TrialLifecycle {
               SecondRun.of(plan, script, trace.orElseThrow(), steps, operations, run.path());
       return new Seen(trace, again, driven.course(), remarks, clients);
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     } catch (Recorder.WriteFailure e) {
       throw new TrialException(
           TrialException.Kind.FAILED,

@@ -4,6 +4,7 @@ import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.compose.ComposeSnapshot;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
@@ -78,6 +79,10 @@ final class WorkerMain implements TrialListener {
     }
   }
 
+  private static Failed failed(TrialException e) {
+    return new Failed(e.kind(), e.getMessage(), false, StartSwitches.of(e));
+  }
+
   private Message answer(Message request) {
     try {
       if (request instanceof WorkerChannel.Search search) {
@@ -101,7 +106,9 @@ final class WorkerMain implements TrialListener {
       }
       return new WorkerChannel.RanAgain(last.again().run(List.of()).difference().stream().toList());
     } catch (TrialException e) {
-      return new Failed(e.kind(), e.getMessage(), false, StartSwitches.of(e));
+      return failed(e);
+    } catch (EnvironmentException e) {
+      return failed(TrialException.of(e));
     } catch (IllegalArgumentException e) {
       return new Failed(TrialException.Kind.REFUSED, e.getMessage(), false);
     } catch (UncheckedIOException e) {

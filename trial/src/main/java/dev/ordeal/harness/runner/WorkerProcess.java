@@ -98,7 +98,7 @@ final class WorkerProcess implements AutoCloseable {
     try {
       return WorkerHost.prepare();
     } catch (EnvironmentException e) {
-      throw e.ofTrial();
+      throw TrialException.of(e);
     }
   }
 

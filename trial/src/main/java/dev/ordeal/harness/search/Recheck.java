@@ -169,7 +169,7 @@ public record Recheck(
         // Downloads the version, which the JVM that simulates cannot do.
         scenario.plan().environment().check(scenario.plan().target());
       } catch (EnvironmentException e) {
-        throw e.ofTrial();
+        throw TrialException.of(e);
       }
       return run(scenario, runs, before, isEnough, new Shortcuts());
     }

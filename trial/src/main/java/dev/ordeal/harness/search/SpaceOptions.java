@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.compose.ServiceRoles;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.jvm.StartDate;
+import dev.ordeal.harness.environment.kubernetes.KubernetesTarget;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.environment.worker.WorkerHost;
 import dev.ordeal.harness.explore.ExplorationSpace;
@@ -106,7 +107,7 @@ public record SpaceOptions(
    * @param further the names of the settings that only its kind has
    * @param stack reads it with the settings that are not the workload's
    */
-  public ExplorationSpace ofRealStack(
+  private ExplorationSpace ofRealStack(
       Registry registry,
       HostAccess host,
       Map<String, String> settings,
@@ -218,5 +219,34 @@ public record SpaceOptions(
       throw new IllegalArgumentException(refusal.get());
     }
     return date.map(day -> space.set("world.date", day)).orElseGet(space::dated);
+  }
+
+  /**
+   * Returns the space of a search on Kubernetes.
+   *
+   * @param ports the values of {@code --port}
+   * @throws IllegalArgumentException with one line, if an option or a manifest is refused
+   */
+  public ExplorationSpace onKubernetes(
+      String files,
+      List<String> ports,
+      Registry registry,
+      HostAccess host,
+      Map<String, String> settings) {
+    if (host.context().isEmpty()) {
+      throw new IllegalArgumentException(
+          "--kubernetes needs --context, since Ordeal never assumes the current one: 'kubectl config get-contexts' lists them");
+    }
+    if (!target.equals(TestCommandsTarget.NAME)
+        || Stream.of(compose, node, workload, plant).anyMatch(Optional::isPresent)) {
+      throw new IllegalArgumentException(
+          "on Kubernetes, a search judges a stack by its own tests: give no Compose file, target or workload");
+    }
+    return ofRealStack(
+        registry,
+        host,
+        settings,
+        KubernetesTarget.furtherSettings(),
+        own -> KubernetesTarget.of(files, ports, services.orElse(""), own, host));
   }
 }

@@ -46,7 +46,7 @@ class EvidenceTests {
             look(OLD, List.of(FIRST), List.of(FIRST), 1),
             look(db, ofWeb, answered, 1),
             look(db, ofWeb, answered, 1 + tries),
-            Watch.LENGTH)
+            RecoveryResult.WATCH_NANOS)
         .between("web", "db")
         .map(ConnectionChange.Finding::symptom);
   }

@@ -1,9 +1,6 @@
 package dev.ordeal.harness.environment.kubernetes;
 
 import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.search.SpaceOptions;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -43,16 +40,13 @@ public final class KubernetesTarget implements RealStack {
   /** Begins a value of {@code --share} that names a Secret, of which each copy gets its own. */
   static final String SECRET = "secret/";
 
-  /** Reads the line {@code stack} of a scenario. */
-  public static final class Reader implements RealStack.Reader {
-    @Override
-    public Optional<Target> read(Map<String, Object> settings) {
-      return Optional.of(settings)
-          .filter(all -> all.containsKey(KubernetesSettings.FILES.name()))
-          .map(all ->
-              new KubernetesTarget(
-                  StackSettings.withActions(KubernetesSettings.NONE, all), HostAccess.NONE));
-    }
+  /** Reads the line {@code stack} of a scenario, if that names manifests. */
+  public static Optional<Target> read(Map<String, Object> settings) {
+    return Optional.of(settings)
+        .filter(all -> all.containsKey(KubernetesSettings.FILES.name()))
+        .map(all ->
+            new KubernetesTarget(
+                StackSettings.withActions(KubernetesSettings.NONE, all), HostAccess.NONE));
   }
 
   private final Settings settings;
@@ -92,45 +86,33 @@ public final class KubernetesTarget implements RealStack {
     suite = KubernetesSettings.suite(settings, host, objects, names());
   }
 
+  /** The settings that a search on Kubernetes has beside those of any stack. */
+  public static List<String> furtherSettings() {
+    return List.of(KubernetesSettings.VALUES.name(), KubernetesSettings.RELAY_IMAGE.name());
+  }
+
   /**
-   * Returns the space of a search.
+   * Reads the manifests of a search.
    *
    * @param ports the values of {@code --port}
-   * @param settings those of {@code --set}
+   * @param settings those of {@code --set} that concern the stack
    * @throws IllegalArgumentException with one line, if an option or a manifest is refused
    */
-  public static ExplorationSpace space(
+  public static KubernetesTarget of(
       String files,
       List<String> ports,
-      SpaceOptions options,
-      Registry registry,
-      HostAccess host,
-      Map<String, String> settings) {
-    if (host.context().isEmpty()) {
-      throw new IllegalArgumentException(
-          "--kubernetes needs --context, since Ordeal never assumes the current one: 'kubectl config get-contexts' lists them");
-    }
-    if (!options.target().equals(TestCommandsTarget.NAME)
-        || Stream.of(options.compose(), options.node(), options.workload(), options.plant())
-            .anyMatch(Optional::isPresent)) {
-      throw new IllegalArgumentException(
-          "on Kubernetes, a search judges a stack by its own tests: give no Compose file, target or workload");
-    }
-    return options.ofRealStack(
-        registry,
-        host,
-        settings,
-        List.of(KubernetesSettings.VALUES.name(), KubernetesSettings.RELAY_IMAGE.name()),
-        own -> {
-          // A scenario must also work in another checkout.
-          own.put(
-              KubernetesSettings.FILES.name(),
-              files.replaceAll(
-                  "(?<=^|,)" + Pattern.quote(Path.of("").toAbsolutePath() + "/") + "(?=[^,])", ""));
-          own.put(KubernetesSettings.PORTS.name(), String.join(",", ports));
-          own.put(KubernetesSettings.SERVICES.name(), options.services().orElse(""));
-          return create(StackSettings.withActions(KubernetesSettings.NONE, own), host);
-        });
+      String services,
+      Map<String, Object> settings,
+      HostAccess host) {
+    Map<String, Object> own = new TreeMap<>(settings);
+    // A scenario must also work in another checkout.
+    own.put(
+        KubernetesSettings.FILES.name(),
+        files.replaceAll(
+            "(?<=^|,)" + Pattern.quote(Path.of("").toAbsolutePath() + "/") + "(?=[^,])", ""));
+    own.put(KubernetesSettings.PORTS.name(), String.join(",", ports));
+    own.put(KubernetesSettings.SERVICES.name(), services);
+    return create(StackSettings.withActions(KubernetesSettings.NONE, own), host);
   }
 
   private static KubernetesTarget create(Settings given, HostAccess host) {

@@ -2,7 +2,6 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.InterruptedStart;
-import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Coordinator;
 import dev.ordeal.harness.recovery.CopyEvent;
 import dev.ordeal.harness.recovery.Observation;
@@ -66,7 +65,7 @@ final class FirstStart {
         coordinator
             .firstBaseline()
             .map(first -> Math.max(LEAST_QUIET_NANOS, first.startLength().toNanos()))
-            .orElse(Baseline.SLACK.toNanos());
+            .orElse(RecoveryResult.SLACK.toNanos());
   }
 
   /**
@@ -122,7 +121,7 @@ final class FirstStart {
 
   private void suspectIfLong(String problem) {
     long nanos = sinceKill();
-    if (!isSuspected && nanos > Baseline.SLACK.toNanos() + quietNanos) {
+    if (!isSuspected && nanos > RecoveryResult.SLACK.toNanos() + quietNanos) {
       isSuspected = true;
       coordinator.tell(new CopyEvent.Suspected(List.of(symptom(problem))));
       if (isKillTold && !coordinator.equals(Coordinator.NONE)) {

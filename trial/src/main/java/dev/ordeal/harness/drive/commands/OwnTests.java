@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.workload.settings.Settings;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /**
@@ -33,6 +34,11 @@ public interface OwnTests extends StepRunner {
     void endTrial();
   }
 
+  /** Judges a recovery by ordinary tests. The module {@code recovery} provides this service. */
+  interface Check {
+    OwnTests of(TestSuite suite, Settings settings);
+  }
+
   /** Returns the tests of a plan whose target has no clients. */
   static Optional<OwnTests> of(TrialPlan plan, Deployment deployment) {
     Settings settings = plan.workload().settings();
@@ -40,7 +46,13 @@ public interface OwnTests extends StepRunner {
       case CLIENTS -> Optional.empty();
       case TEST_COMMANDS ->
           Optional.of(new TestCommands((Containers) deployment, settings, plan.seed()));
-      case TESTS -> TestSuite.of(plan.target()).map(suite -> new CheckedTrial(suite, settings));
+      case TESTS ->
+          TestSuite.of(plan.target())
+              .map(suite ->
+                  ServiceLoader.load(Check.class, OwnTests.class.getClassLoader())
+                      .findFirst()
+                      .orElseThrow()
+                      .of(suite, settings));
     };
   }
 

@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.docker.DockerCopies;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.docker.compose.ComposeFiles;
 import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.harness.environment.kubernetes.KubernetesTarget;
 import dev.ordeal.harness.stack.ComposeService;
 import dev.ordeal.harness.stack.Replica;
 import dev.ordeal.harness.stack.Stack;
@@ -152,7 +153,7 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
             HostAccess.NONE)
         : Optional.of(settings)
             .filter(any -> Judge.of(target) == Judge.TEST_COMMANDS)
-            .flatMap(RealStack::read)
+            .flatMap(KubernetesTarget::read)
             .orElseGet(() -> target.with(settings));
   }
 

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.image;
 
-import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.worker.WorkerEngine;
@@ -84,7 +83,7 @@ public final class ImageVolume {
       Unpacking.writeIndex(image.files(), Path.of(job.index));
     } catch (EnvironmentException e) {
       System.out.println(e.getMessage());
-      System.exit(e.ofTrial().kind() == TrialException.Kind.REFUSED ? REFUSED : 1);
+      System.exit(e.kind() == EnvironmentException.Kind.REFUSED ? REFUSED : 1);
     }
   }
 

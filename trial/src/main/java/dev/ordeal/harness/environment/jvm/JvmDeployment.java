@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.jvm;
 
-import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Containers;
@@ -260,11 +259,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   /** Starts a Compose file without clients or faults, and returns what its containers did. */
   public static List<ServiceState> survey(Target target, ClusterPlan plan, ProgramWorld world)
-      throws TrialException {
+      throws EnvironmentException {
     try (JvmDeployment deployment = launch(target, plan, world)) {
       return deployment.compose.orElseThrow().survey();
-    } catch (EnvironmentException e) {
-      throw e.ofTrial();
     }
   }
 

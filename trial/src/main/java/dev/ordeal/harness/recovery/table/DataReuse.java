@@ -2,6 +2,7 @@ package dev.ordeal.harness.recovery.table;
 
 import dev.ordeal.harness.environment.RealStack;
 import dev.ordeal.harness.recovery.Baseline;
+import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.target.TestSuite;
 import java.time.Duration;
 import java.util.Optional;
@@ -72,7 +73,7 @@ final class DataReuse {
 
   /** Returns whether tests that have failed for this long on the kept data will never pass. */
   boolean isOverdue(long failingNanos) {
-    return failingNanos > Baseline.SLACK.toNanos() + freshNanos;
+    return failingNanos > RecoveryResult.SLACK.toNanos() + freshNanos;
   }
 
   /** Starts all further copies afresh, and returns whether that is a change. */

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.recovery.table;
 
-import dev.ordeal.harness.recovery.Baseline;
 import dev.ordeal.harness.recovery.Patience;
 import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
@@ -403,7 +402,7 @@ public final class Question {
         isStuck
             ? again.outcome() == Outcome.RECOVERED_AFTER_CRASH
                 || 2 * again.result().millis()
-                    > Math.max(first.result().millis(), Baseline.SLACK.toMillis() / 2)
+                    > Math.max(first.result().millis(), RecoveryResult.SLACK.toMillis() / 2)
             : first.outcome() == Outcome.UNCLEAR;
     return again.isPass() && !(again.tookEffect() && isExplained);
   }

@@ -391,7 +391,7 @@ public final class TableMachine {
       failedToStart(copy, RecoveryResult.of(Outcome.UNUSABLE_TESTS, run.problem() + "."));
     } else if (copy.isFurther
         && !copy.hasKeptData
-        && failingNanos > Baseline.SLACK.toNanos() + SLOWER_START * firstStartNanos) {
+        && failingNanos > RecoveryResult.SLACK.toNanos() + SLOWER_START * firstStartNanos) {
       doWithout(
           copy,
           "its tests keep failing, perhaps because they keep state on this machine that belongs to the first copy: "

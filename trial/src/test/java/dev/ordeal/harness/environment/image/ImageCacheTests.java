@@ -3,7 +3,6 @@ package dev.ordeal.harness.environment.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.simulator.linux.ImageFiles;
 import java.io.ByteArrayInputStream;
@@ -47,7 +46,7 @@ class ImageCacheTests {
         .hasMessageNotContaining("\n")
         .isInstanceOfSatisfying(
             EnvironmentException.class,
-            e -> assertThat(e.ofTrial().kind()).isEqualTo(TrialException.Kind.REFUSED));
+            e -> assertThat(e.kind()).isEqualTo(EnvironmentException.Kind.REFUSED));
     assertThat(folder.resolve("cache")).isEmptyDirectory();
   }
 

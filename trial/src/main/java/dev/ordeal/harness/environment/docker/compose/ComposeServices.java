@@ -2,7 +2,6 @@ package dev.ordeal.harness.environment.docker.compose;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.command.InspectContainerResponse;
-import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -136,7 +135,7 @@ public final class ComposeServices {
       count();
       return Optional.empty();
     } catch (EnvironmentException e) {
-      boolean isWrong = file.isPresent() && e.ofTrial().kind() == TrialException.Kind.REFUSED;
+      boolean isWrong = file.isPresent() && e.kind() == EnvironmentException.Kind.REFUSED;
       return isWrong ? Optional.of(e.getMessage()) : Optional.empty();
     }
   }
@@ -222,7 +221,7 @@ public final class ComposeServices {
       guard.close();
       EnvironmentException why = DockerCleanup.afterFailedLaunch(e, own::remove);
       commands.ifPresent(CommandContainers::close);
-      if (why.ofTrial().kind() == TrialException.Kind.REFUSED) {
+      if (why.kind() == EnvironmentException.Kind.REFUSED) {
         throw why;
       }
       String words =
@@ -231,8 +230,7 @@ public final class ComposeServices {
               + guard.egress().advice().map("; "::concat).orElse("")
               + "; harness.log has the containers' output";
       // Elsewhere, a cluster that is never ready counts as a failure of the system.
-      throw why.ofTrial().kind() == TrialException.Kind.NEVER_READY
-              && Judge.of(target) == Judge.TESTS
+      throw why.kind() == EnvironmentException.Kind.NEVER_READY && Judge.of(target) == Judge.TESTS
           ? EnvironmentException.neverReady(words)
           : new EnvironmentException(words, why);
     }
