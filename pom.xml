@@ -29,7 +29,6 @@
   </scm>
 
   <modules>
-    <module>support/bom</module>
     <module>support/testing</module>
     <module>results</module>
     <module>nemesis</module>
@@ -37,13 +36,20 @@
     <module>workloads</module>
     <module>jvm-simulator</module>
     <module>support/resolver</module>
-    <module>trial</module>
+    <module>target-api</module>
+    <module>environments</module>
+    <module>runner</module>
+    <module>recovery</module>
+    <module>search</module>
+    <module>junit</module>
+    <module>bundles/trial</module>
     <module>systems</module>
     <module>harness</module>
-    <module>targets</module>
-    <module>distribution</module>
+    <module>bundles/targets</module>
+    <module>bundles/distribution</module>
+    <module>bundles/bom</module>
     <module>benchmarks</module>
-    <module>support/compatibility</module>
+    <module>support/system-tests</module>
   </modules>
 
   <properties>
@@ -122,6 +128,11 @@
     <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
     <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <spotless.version>3.12.0</spotless.version>
+
+    <!-- The names of local variables would take the library above 10 MB. Stack traces keep their lines. -->
+    <library.debuglevel>lines,source</library.debuglevel>
+    <!-- Quiets Logback in the library's tests. Among their resources, the harness's simulation tests would see it. -->
+    <library.tests.logging>${maven.multiModuleProjectDirectory}/support/testing/logging</library.tests.logging>
   </properties>
 
   <dependencyManagement>
@@ -154,6 +165,36 @@
       <dependency>
         <groupId>dev.ordeal</groupId>
         <artifactId>resolver</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>target-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>environments</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>runner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>recovery</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>junit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -196,6 +237,11 @@
         <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.immutables</groupId>
+        <artifactId>value-annotations</artifactId>
+        <version>2.12.3</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>

@@ -198,7 +198,7 @@
       </dependencies>
     </profile>
     <profile>
-      <id>helpers-of-trial</id>
+      <id>test-helpers</id>
       <activation>
         <property>
           <name>!maven.test.skip</name>
@@ -207,7 +207,21 @@
       <dependencies>
         <dependency>
           <groupId>dev.ordeal</groupId>
-          <artifactId>trial</artifactId>
+          <artifactId>environments</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordeal</groupId>
+          <artifactId>runner</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordeal</groupId>
+          <artifactId>recovery</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -168,7 +168,7 @@ jobs:
         env:
           ORDEAL_ALLOWED_SKIPS: ORDINARY_USER
         run: >-
-          sudo --preserve-env env "PATH=$PATH" mvn -B -ntp verify -Pslow -Dordeal.nightly -pl trial -am
+          sudo --preserve-env env "PATH=$PATH" mvn -B -ntp verify -Pslow -Dordeal.nightly -pl runner -am
           -Dtest='Linux*Tests,Traced*Tests' -Dsurefire.failIfNoSpecifiedTests=false
 
   # How soon the search finds known bugs without a hint. The table is in the log. A row whose bug is

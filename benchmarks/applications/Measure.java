@@ -2,11 +2,11 @@ package org.example.notes;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.runner.TrialSimulator;
 import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.world.World;
-import dev.ordeal.harness.world.run.TestMethod;
-import dev.ordeal.harness.world.run.TestSearch;
+import dev.ordeal.junit.world.TestMethod;
+import dev.ordeal.junit.world.TestSearch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;

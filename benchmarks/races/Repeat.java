@@ -1,8 +1,8 @@
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.ScenarioReader;
-import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.ScenarioReader;
+import dev.ordeal.runner.scenario.ScenarioTrial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

@@ -1,11 +1,11 @@
-import dev.ordeal.harness.explore.Corpus;
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.explore.Explorer;
-import dev.ordeal.harness.explore.FailureStore;
-import dev.ordeal.harness.explore.Finding;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.search.explorer.Corpus;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.search.explorer.Explorer;
+import dev.ordeal.search.explorer.FailureStore;
+import dev.ordeal.search.explorer.Finding;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.Failure;
 import dev.ordeal.harness.target.Target;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class Measure {
   private ExplorationSpace probed(ExplorationSpace given) throws ReflectiveOperationException {
     Class<?> type;
     try {
-      type = Class.forName("dev.ordeal.harness.explore.SystemProbe");
+      type = Class.forName("dev.ordeal.search.explorer.SystemProbe");
     } catch (ClassNotFoundException hasNoProbe) {
       return given;
     }

@@ -1,12 +1,12 @@
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.explore.FailureStore;
-import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.explore.SystemProbe;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.search.SpaceOptions;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.search.explorer.FailureStore;
+import dev.ordeal.search.explorer.SeedPath;
+import dev.ordeal.search.explorer.SystemProbe;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.search.SpaceOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * Runs walks in one worker and prints its memory. A second worker repeats the first fifty.
  *
  * <pre>
- * java -cp 'harness/target/ordeal.jar:harness/target/lib/*:targets/target/lib/*' \
+ * java -cp 'harness/target/ordeal.jar:harness/target/lib/*:bundles/targets/target/lib/*' \
  *     benchmarks/search/Repeat.java TARGET WORKLOAD NODES FIRST-SEED WALKS [NAME=VALUE…]
  * </pre>
  *

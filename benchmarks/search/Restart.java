@@ -1,10 +1,10 @@
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioReader;
 
 /**
  * Measures a restart for {@code compare}: the difference between a trial with many restarts and one

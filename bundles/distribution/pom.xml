@@ -7,6 +7,7 @@
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordeal</artifactId>
   <name>Ordeal :: distribution</name>
@@ -90,8 +91,8 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.ordeal.harness.cli.Ordeal</mainClass>
                   <manifestEntries>
-                    <Launcher-Agent-Class>dev.ordeal.harness.target.maven.FetchedLibraries</Launcher-Agent-Class>
-                    <Premain-Class>dev.ordeal.harness.target.maven.FetchedLibraries</Premain-Class>
+                    <Launcher-Agent-Class>dev.ordeal.targetapi.maven.FetchedLibraries</Launcher-Agent-Class>
+                    <Premain-Class>dev.ordeal.targetapi.maven.FetchedLibraries</Premain-Class>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Multi-Release>true</Multi-Release>
                     <Implementation-Title>Ordeal</Implementation-Title>

@@ -7,140 +7,24 @@
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trial</artifactId>
   <name>Ordeal :: trial</name>
-  <description>The library that runs one trial: its API, the environments and the runner.</description>
-
-  <properties>
-    <!-- The names of local variables would take the library above 10 MB. Stack traces keep their lines. -->
-    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
-  </properties>
+  <description>The library for trials, searches and simulation tests. It has no code of its own.</description>
 
   <dependencies>
+    <!-- It brings the modules below it. -->
     <dependency>
       <groupId>dev.ordeal</groupId>
-      <artifactId>jvm-simulator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>results</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>workloads</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>nemesis</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <!-- The rest is optional, so that it changes no version in a project. The harness brings it. -->
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <!-- For the files of experiments and nightly runs. -->
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <!-- Reads the answers of a stack that are compressed with Brotli. -->
-    <dependency>
-      <groupId>org.brotli</groupId>
-      <artifactId>dec</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <!-- If the program logs with Logback, a run keeps a harness.log. -->
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <!-- For trials in containers. -->
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <!-- Annotations in docker-java's transport, without which the compiler warns. -->
-    <dependency>
-      <groupId>org.immutables</groupId>
-      <artifactId>value-annotations</artifactId>
-      <version>2.12.3</version>
-      <scope>provided</scope>
-      <optional>true</optional>
-    </dependency>
-    <!-- For ClassPath.maven, which finds jars as Maven would. -->
-    <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>resolver</artifactId>
-      <scope>runtime</scope>
-      <optional>true</optional>
-    </dependency>
-    <!-- For dev.ordeal.harness.assertj and .junit: a test that uses these has them. -->
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>provided</scope>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <scope>provided</scope>
-      <optional>true</optional>
-    </dependency>
-    <!-- Runs a test inside the simulation; build tools bring it. -->
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>provided</scope>
-      <optional>true</optional>
+      <artifactId>junit</artifactId>
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <!-- The class Version reads it. -->
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-            </manifest>
-          </archive>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Not among the test resources, which the harness's simulation tests would see. -->
-          <additionalClasspathElements>
-            <element>${project.basedir}/src/test/logging</element>
-          </additionalClasspathElements>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
-      <!-- The tests of the harness use some targets and helpers of these tests. -->
-      <id>test-jar</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
+      <!-- Public repositories want sources and Javadoc beside each jar, even if they are empty. -->
+      <id>release</id>
       <build>
         <plugins>
           <plugin>
@@ -148,9 +32,22 @@
             <artifactId>maven-jar-plugin</artifactId>
             <executions>
               <execution>
+                <id>no-sources</id>
                 <goals>
-                  <goal>test-jar</goal>
+                  <goal>jar</goal>
                 </goals>
+                <configuration>
+                  <classifier>sources</classifier>
+                </configuration>
+              </execution>
+              <execution>
+                <id>no-javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                </configuration>
               </execution>
             </executions>
           </plugin>

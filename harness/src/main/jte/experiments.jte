@@ -4,7 +4,7 @@
 <section class="top">
 <h1>Experiments</h1>
 @if(experiments.isEmpty())
-    <p>The run store has no experiments yet. To run one: <code>${dev.ordeal.harness.shell.Shell.ordeal()} experiment FILE.yml</code></p>
+    <p>The run store has no experiments yet. To run one: <code>${dev.ordeal.targetapi.shell.Shell.ordeal()} experiment FILE.yml</code></p>
 @else
     <table class="cards">
     <thead><tr><th>Experiment</th><th>Outcome</th><th>Hypothesis</th><th class="n">Repetitions</th></tr></thead>

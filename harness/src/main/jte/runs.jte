@@ -5,7 +5,7 @@
 <p class="note">${list.store()}</p>
 @template.notes(notes = list.problems())
 @if(list.empty())
-    <p>The run store is empty. To run a trial: <code>${dev.ordeal.harness.shell.Shell.ordeal()} test</code></p>
+    <p>The run store is empty. To run a trial: <code>${dev.ordeal.targetapi.shell.Shell.ordeal()} test</code></p>
 @else
     <form class="filters" method="get" action="/">
     <label>Search<input type="search" name="q" value="${list.search()}"></label>

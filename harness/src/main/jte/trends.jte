@@ -3,7 +3,7 @@
 <section class="top">
 <h1>Nightly runs</h1>
 @if(trends.choices().isEmpty())
-    <p>The run store has no nightly runs yet. To start one: <code>${dev.ordeal.harness.shell.Shell.ordeal()} nightly FILE.yml</code></p>
+    <p>The run store has no nightly runs yet. To start one: <code>${dev.ordeal.targetapi.shell.Shell.ordeal()} nightly FILE.yml</code></p>
 @else
     <form class="filters" method="get" action="/nights">
     @for(var choice : trends.choices())

@@ -1,9 +1,9 @@
 package dev.ordeal.benchmarks;
 
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.Environments;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;

@@ -1,10 +1,10 @@
 package dev.ordeal.benchmarks;
 
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.Leftover;
+import dev.ordeal.environments.TrialLoop;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;

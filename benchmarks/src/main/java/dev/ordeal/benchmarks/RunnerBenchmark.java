@@ -1,12 +1,12 @@
 package dev.ordeal.benchmarks;
 
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.RealTimeLoop;
+import dev.ordeal.environments.simulated.VirtualLoop;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.RealTimeLoop;
-import dev.ordeal.harness.environment.sim.VirtualLoop;
-import dev.ordeal.harness.runner.RecordedTrial;
+import dev.ordeal.runner.RecordedTrial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

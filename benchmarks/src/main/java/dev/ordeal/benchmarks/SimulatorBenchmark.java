@@ -1,16 +1,16 @@
 package dev.ordeal.benchmarks;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.explore.ExplorationProgress;
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.explore.Explorer;
-import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.search.explorer.ExplorationProgress;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.search.explorer.Explorer;
 import dev.ordeal.workload.RegisterWorkload;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
-import dev.ordeal.harness.environment.egress.Egress;
+import dev.ordeal.environments.egress.Egress;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.nemesis.Evidence;
 import java.util.List;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
-import dev.ordeal.harness.environment.egress.SharedHosts;
+import dev.ordeal.environments.egress.SharedHosts;
 
 /** Explains in one line why an environment cannot do something, and how to fix it. */
 public final class EnvironmentException extends Exception {

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.targetapi.installed.UserCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

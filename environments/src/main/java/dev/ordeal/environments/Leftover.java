@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
 /** A process, container, network or directory that a trial left behind when its harness died. */
 public interface Leftover {

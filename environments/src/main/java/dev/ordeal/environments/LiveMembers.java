@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
-import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
+import dev.ordeal.targetapi.log.Log;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

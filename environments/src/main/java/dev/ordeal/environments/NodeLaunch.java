@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
-import dev.ordeal.harness.installed.ProgramPath;
-import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.targetapi.installed.ProgramPath;
+import dev.ordeal.targetapi.log.Log;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
-import dev.ordeal.harness.environment.egress.EgressPolicy;
+import dev.ordeal.environments.egress.EgressPolicy;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
 /** A way in which a simulated run has saved work. A search checks that none changes a result. */
 public enum Shortcut {

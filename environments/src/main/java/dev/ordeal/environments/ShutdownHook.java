@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
 /** Runs an action if the JVM ends, as on Ctrl-C, between {@link #install} and {@link #close}. */
 public final class ShutdownHook implements AutoCloseable {

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
-import dev.ordeal.harness.environment.Containers.LogEntry;
+import dev.ordeal.environments.Containers.LogEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
 import java.util.ArrayList;
 import java.util.List;

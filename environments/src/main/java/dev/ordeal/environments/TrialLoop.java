@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
 import dev.ordeal.nemesis.Scheduler;
 import java.util.function.BooleanSupplier;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.targetapi.installed.UserCache;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment;
+package dev.ordeal.environments;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;

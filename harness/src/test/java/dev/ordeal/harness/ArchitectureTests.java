@@ -11,9 +11,14 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.ordeal.harness.target.OwnCode;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.text.Json;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,6 +30,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Holds the rooms and the only arrows between them, as drawn in docs/project/architecture.md. */
@@ -42,14 +48,44 @@ class ArchitectureTests {
   private static final String[] NEMESIS = {"dev.ordeal.nemesis.."};
   private static final String[] TARGET_NODE = {"dev.ordeal.node.."};
   private static final String[] JVM_SIMULATOR = {"dev.ordeal.simulator.."};
-  private static final String[] HARNESS = {"dev.ordeal.harness.."};
+  private static final String[] HARNESS =
+      OwnCode.PACKAGES.stream().map(each -> each + ".").toArray(String[]::new);
+
+  /** Each may depend only on those before it. */
+  private static final List<String> MODULES =
+      List.of("target-api", "environments", "runner", "recovery", "search", "junit", "harness");
+
+  /** The packages that the manual shows, with the module of each. */
+  private static final Map<String, String> DOCUMENTED =
+      Map.of(
+          "dev.ordeal.harness.target", "target-api",
+          "dev.ordeal.harness.world", "target-api",
+          "dev.ordeal.harness", "runner",
+          "dev.ordeal.harness.junit", "junit",
+          "dev.ordeal.harness.assertj", "junit");
+
+  private static final String[] TARGETS = {
+    "..target..",
+    "..targetapi.file",
+    "..targetapi.maven",
+    "..targetapi.request",
+    "..targetapi.stdio"
+  };
+
+  private static final String[] PHASES = {
+    "..runner.phases",
+    "..runner.clients",
+    "..runner.walker",
+    "..runner.owntests",
+    "..recovery.check"
+  };
 
   /** The one package that adapts the node's code to the simulator. */
   private static final String SIMULATED_NODE = "dev.ordeal.harness.target.paxos.sim";
 
   private static final String[] SIMULATOR = {
-    "dev.ordeal.harness.environment.sim..",
-    "dev.ordeal.harness.environment.machine..",
+    "dev.ordeal.environments.simulated",
+    "dev.ordeal.environments.simulated.machine..",
     SIMULATED_NODE
   };
 
@@ -76,6 +112,60 @@ class ArchitectureTests {
     onlyKnows(NEMESIS, NEMESIS);
     onlyKnows(TARGET_NODE, TARGET_NODE);
     onlyKnows(JVM_SIMULATOR, JVM_SIMULATOR);
+  }
+
+  /** Returns the names of the files of a module's main code, below its root of sources. */
+  private static List<Path> sources(Path module) throws IOException {
+    Path root = module.resolve("src/main/java");
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.filter(Files::isRegularFile).map(root::relativize).toList();
+    }
+  }
+
+  private static String moduleOf(String name) {
+    return DOCUMENTED.getOrDefault(
+        name, name.split("\\.", -1)[2].replace("targetapi", "target-api"));
+  }
+
+  @Test
+  void each_package_is_documented_or_named_after_its_module() throws IOException {
+    for (String module : MODULES) {
+      assertThat(sources(Path.of("..", module)))
+          .map(file -> file.getParent().toString().replace('/', '.'))
+          .allMatch(name -> moduleOf(name).equals(module), "belongs to " + module);
+    }
+  }
+
+  @Test
+  void no_reference_points_to_a_later_module() {
+    for (int i = 0; i < MODULES.size(); i++) {
+      noClasses()
+          .that(inAnyOf(MODULES.subList(i, i + 1)))
+          .should()
+          .dependOnClassesThat(inAnyOf(MODULES.subList(i + 1, MODULES.size())))
+          .check(CLASSES);
+    }
+  }
+
+  private static DescribedPredicate<JavaClass> inAnyOf(List<String> modules) {
+    return resideInAnyPackage(HARNESS)
+        .and(
+            DescribedPredicate.describe(
+                "are in " + modules, each -> modules.contains(moduleOf(each.getPackageName()))));
+  }
+
+  @Test
+  void no_two_classes_of_a_module_share_a_name() throws IOException {
+    try (DirectoryStream<Path> modules =
+        Files.newDirectoryStream(
+            Path.of(".."), each -> Files.exists(each.resolve("src/main/java")))) {
+      for (Path module : modules) {
+        assertThat(sources(module))
+            .map(file -> file.getFileName().toString())
+            .filteredOn(name -> !name.equals("package-info.java"))
+            .doesNotHaveDuplicates();
+      }
+    }
   }
 
   @Test
@@ -124,10 +214,11 @@ class ArchitectureTests {
             "dev.ordeal.node..",
             "dev.ordeal.simulator..",
             "dev.ordeal.resolver..",
-            "dev.ordeal.harness..",
             "dev.ordeal.target..",
             "dev.ordeal.testing..",
             "dev.ordeal.benchmarks..")
+        .orShould()
+        .resideInAnyPackage(HARNESS)
         .check(CLASSES);
   }
 
@@ -148,17 +239,22 @@ class ArchitectureTests {
   void environments_know_no_particular_target_and_targets_no_environment() {
     noClasses()
         .that()
-        .resideInAPackage("dev.ordeal.harness.environment..")
+        .resideInAPackage("dev.ordeal.environments..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("dev.ordeal.harness.target.*..")
+        .resideInAnyPackage(
+            "dev.ordeal.harness.target.*..",
+            "..targetapi.file",
+            "..targetapi.maven",
+            "..targetapi.request",
+            "..targetapi.stdio")
         .check(CLASSES);
     noClasses()
         .that()
         .resideInAPackage("dev.ordeal.harness.target..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("dev.ordeal.harness.environment..")
+        .resideInAnyPackage("dev.ordeal.environments..")
         .check(CLASSES);
   }
 
@@ -177,7 +273,7 @@ class ArchitectureTests {
   void only_one_package_creates_json_mappers_for_all_but_the_targets() {
     noClasses()
         .that()
-        .resideInAPackage("..target..")
+        .resideInAnyPackage(TARGETS)
         .should()
         .dependOnClassesThat()
         .areAssignableTo(Json.class)
@@ -186,10 +282,11 @@ class ArchitectureTests {
         .that()
         .resideOutsideOfPackages(
             "dev.ordeal.history.text",
-            "..target..",
             "dev.ordeal.check.proof",
             "dev.ordeal.node..",
             "dev.ordeal.testing")
+        .and()
+        .resideOutsideOfPackages(TARGETS)
         .should()
         .callCodeUnitWhere(
             DescribedPredicate.describe(
@@ -204,10 +301,11 @@ class ArchitectureTests {
   void the_parts_that_drive_a_trial_know_no_runner_scenario_or_search() {
     noClasses()
         .that()
-        .resideInAPackage("dev.ordeal.harness.drive..")
+        .resideInAnyPackage(PHASES)
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("..harness.runner..", "..harness.scenario..", "..harness.explore..")
+        .resideInAnyPackage(
+            "dev.ordeal.runner", "dev.ordeal.runner.scenario", "dev.ordeal.search..")
         .check(CLASSES);
   }
 
@@ -220,13 +318,11 @@ class ArchitectureTests {
                 List.of(Thread.class, Clock.class, Instant.class, Random.class, UUID.class).stream()
                         .anyMatch(type -> c.isEquivalentTo(type))
                     || c.isEquivalentTo(ThreadLocalRandom.class));
-    JavaClass driver = CLASSES.get("dev.ordeal.harness.runner.Driver");
+    JavaClass driver = CLASSES.get("dev.ordeal.runner.Driver");
     DescribedPredicate<JavaClass> simulated =
         resideInAnyPackage(
-                "dev.ordeal.workload..",
-                "dev.ordeal.nemesis..",
-                "dev.ordeal.harness.walk..",
-                "dev.ordeal.harness.drive..")
+                "dev.ordeal.workload..", "dev.ordeal.nemesis..", "dev.ordeal.runner.walk..")
+            .or(resideInAnyPackage(PHASES))
             .or(resideInAnyPackage(SIMULATOR))
             .or(
                 DescribedPredicate.describe(

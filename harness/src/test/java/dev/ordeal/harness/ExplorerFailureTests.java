@@ -2,9 +2,9 @@ package dev.ordeal.harness;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.search.explorer.Explorer;
 import dev.ordeal.workload.RegisterWorkload;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
@@ -14,6 +13,7 @@ import dev.ordeal.nemesis.FaultContext;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.FaultWindow;
+import dev.ordeal.runner.SimulatedTrial;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

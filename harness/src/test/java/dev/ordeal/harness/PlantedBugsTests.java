@@ -2,11 +2,11 @@ package dev.ordeal.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialScript;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

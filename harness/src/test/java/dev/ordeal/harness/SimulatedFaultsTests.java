@@ -3,8 +3,7 @@ package dev.ordeal.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
@@ -12,6 +11,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.FaultEvidence;
 import dev.ordeal.report.FaultWindow;
+import dev.ordeal.runner.SimulatedTrial;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.report.Availability;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioReader;
 import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,7 @@ package dev.ordeal.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.paxos.sim.TracedPaxos;
 import dev.ordeal.node.invariant.ProtocolInvariant;
 import dev.ordeal.node.invariant.Violation;
@@ -12,6 +11,7 @@ import dev.ordeal.node.mutants.Mutants;
 import dev.ordeal.node.policy.Policies;
 import dev.ordeal.node.trace.TraceCheck;
 import dev.ordeal.node.trace.TraceWriter;
+import dev.ordeal.runner.SimulatedTrial;
 import dev.ordeal.testing.Rounds;
 import java.io.IOException;
 import java.nio.file.Files;

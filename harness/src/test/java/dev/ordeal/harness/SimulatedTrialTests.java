@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;

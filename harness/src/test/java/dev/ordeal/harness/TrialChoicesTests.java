@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Linearizability;
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.plan.TrialJson;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.Operation;
 import dev.ordeal.model.Register;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.runner.plan.TrialJson;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.workload.Generators;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Workload;

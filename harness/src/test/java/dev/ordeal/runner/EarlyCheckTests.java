@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static dev.ordeal.harness.Environments.sim;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +10,6 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
@@ -18,6 +17,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.Operation;
 import dev.ordeal.model.CasRegister;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.nio.file.Path;

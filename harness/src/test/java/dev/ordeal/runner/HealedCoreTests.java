@@ -1,22 +1,22 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.local.LocalEnvironment;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.NemesisProcess;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.local.LocalEnvironment;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.Event;
 import dev.ordeal.nemesis.Heal;
+import dev.ordeal.runner.phases.NemesisProcess;
 import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;

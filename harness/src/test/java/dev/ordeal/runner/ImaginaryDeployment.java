@@ -1,8 +1,8 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.sim.VirtualLoop;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.TrialLoop;
+import dev.ordeal.environments.simulated.VirtualLoop;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.SentMessage;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.SentMessage;
 import dev.ordeal.harness.example.DemoTrial;
 import dev.ordeal.harness.target.MessageText;
 import dev.ordeal.harness.target.MessageText.Weight;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static dev.ordeal.harness.Environments.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.Trace;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import java.nio.file.Path;
 import java.time.Duration;

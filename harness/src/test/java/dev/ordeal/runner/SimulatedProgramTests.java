@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static dev.ordeal.harness.Environments.sim;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,10 +10,10 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.runner.http.HttpTarget;
-import dev.ordeal.harness.runner.http.LeakingTarget;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.report.Availability;
+import dev.ordeal.runner.http.HttpTarget;
+import dev.ordeal.runner.http.LeakingTarget;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Rounds;

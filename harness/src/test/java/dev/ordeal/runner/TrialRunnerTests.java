@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.environments.simulated.VirtualLoop;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.environment.sim.VirtualLoop;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
@@ -27,6 +26,7 @@ import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.nemesis.RandomSchedule;
 import dev.ordeal.nemesis.Schedule;
+import dev.ordeal.runner.phases.Doubt;
 import dev.ordeal.workload.Context;
 import dev.ordeal.workload.Generator;
 import dev.ordeal.workload.Generators;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,11 +7,11 @@ import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.workload.AppendTxnWorkload;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
-import dev.ordeal.harness.drive.commands.MadeUpStack;
-import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.environments.RealStack;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -10,6 +9,7 @@ import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.recovery.check.MadeUpStack;
 import dev.ordeal.report.NodeNames;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioException;
-import dev.ordeal.harness.scenario.ScenarioNeeds;
-import dev.ordeal.harness.scenario.ScenarioReader;
-import dev.ordeal.harness.scenario.ScenarioText;
-import dev.ordeal.harness.scenario.ScenarioVariants;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioException;
+import dev.ordeal.runner.scenario.ScenarioNeeds;
+import dev.ordeal.runner.scenario.ScenarioReader;
+import dev.ordeal.runner.scenario.ScenarioText;
+import dev.ordeal.runner.scenario.ScenarioVariants;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package org.example.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.ScenarioReader;
-import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.ScenarioReader;
+import dev.ordeal.runner.scenario.ScenarioTrial;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.nio.file.Files;

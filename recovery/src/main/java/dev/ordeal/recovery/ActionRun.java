@@ -1,8 +1,9 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
-import dev.ordeal.harness.environment.ErrorLines;
-import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.environments.ErrorLines;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,6 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
+import dev.ordeal.runner.cells.RecoveryResult;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;

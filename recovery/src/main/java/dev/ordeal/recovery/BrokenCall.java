@@ -1,11 +1,11 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
-import dev.ordeal.harness.environment.ErrorLines;
-import dev.ordeal.harness.walk.Call;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.ErrorLines;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;
+import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.runner.cells.RecoveryResult;
 import java.util.List;
 import java.util.Optional;
 

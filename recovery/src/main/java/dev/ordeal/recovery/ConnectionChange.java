@@ -1,8 +1,8 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.Containers.NetworkView;
-import dev.ordeal.harness.environment.Containers.Socket;
+import dev.ordeal.environments.Containers.NetworkView;
+import dev.ordeal.environments.Containers.Socket;
 import dev.ordeal.report.search.Diagnosis.Symptom;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,11 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
-import dev.ordeal.harness.recovery.calls.CallMap;
-import dev.ordeal.harness.recovery.overlaps.OverlapFate;
-import dev.ordeal.harness.recovery.overlaps.OverlapMap;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.recovery.calls.CallMap;
+import dev.ordeal.recovery.overlaps.OverlapFate;
+import dev.ordeal.recovery.overlaps.OverlapMap;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.walk.Call;
 import java.util.List;
 import java.util.Optional;
 

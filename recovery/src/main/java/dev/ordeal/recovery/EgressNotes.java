@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.egress.Destination;
-import dev.ordeal.harness.environment.egress.EgressPolicy;
-import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.environments.egress.Destination;
+import dev.ordeal.environments.egress.EgressPolicy;
+import dev.ordeal.runner.cells.TrafficMode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

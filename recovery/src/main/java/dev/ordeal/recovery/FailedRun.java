@@ -1,17 +1,20 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.ErrorLines;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.ErrorLines;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;
 import dev.ordeal.report.search.Diagnosis.Symptom;
+import dev.ordeal.runner.cells.DiscardedFiles;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.ServiceFault;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

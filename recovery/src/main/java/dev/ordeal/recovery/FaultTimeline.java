@@ -1,10 +1,11 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.UserImpact;
+import dev.ordeal.runner.cells.ServiceFault;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.check.explain.Phrases;
 import java.util.ArrayList;

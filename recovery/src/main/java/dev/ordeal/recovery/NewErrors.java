@@ -1,7 +1,7 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.ErrorLines;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.ErrorLines;
 import dev.ordeal.report.search.Diagnosis;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

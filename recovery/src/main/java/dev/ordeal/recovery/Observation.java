@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
-import dev.ordeal.harness.environment.ErrorLines;
+import dev.ordeal.environments.ErrorLines;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

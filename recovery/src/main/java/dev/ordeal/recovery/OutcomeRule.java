@@ -1,9 +1,10 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import java.util.List;
 import java.util.Optional;
 

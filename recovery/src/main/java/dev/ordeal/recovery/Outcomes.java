@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.report.search.UserImpact;
 import java.util.List;

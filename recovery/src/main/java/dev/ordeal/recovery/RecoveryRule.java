@@ -1,10 +1,11 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.environments.Containers;
 import dev.ordeal.model.Next;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
 import java.util.ArrayList;

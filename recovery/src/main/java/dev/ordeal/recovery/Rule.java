@@ -1,4 +1,6 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
+
+import dev.ordeal.runner.cells.RecoveryResult;
 
 /** Says after each observation what to do next. It begins with a run of the tests. */
 public interface Rule {

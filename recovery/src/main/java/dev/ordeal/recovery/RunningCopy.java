@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
-import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.environments.Containers;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,7 +1,8 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
 import dev.ordeal.model.Next;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import java.time.Duration;
 
 /** Tries a set-up command until it succeeds, since nothing tells when the stack is ready for it. */

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 /**
  * The time of a trial, for work that must go on while a fault blocks the trial's loop. Thread-safe.

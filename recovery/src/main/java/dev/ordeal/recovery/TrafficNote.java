@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
-import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.runner.cells.TrafficMode;
 import java.util.Optional;
 
 /**

@@ -1,12 +1,13 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.Call;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;
 import dev.ordeal.report.search.Diagnosis.Symptom;
+import dev.ordeal.runner.cells.ServiceFault;
+import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
+import dev.ordeal.runner.cells.RecoveryResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,4 +3,4 @@
  * columns of the table, and the package {@code table} fills it. A {@code Rule} sees only {@code
  * Observation}s; {@code RecoveryCheck} in {@code drive.commands} makes them in containers.
  */
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;

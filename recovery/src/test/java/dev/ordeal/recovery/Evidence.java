@@ -1,6 +1,7 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,15 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.Containers.LogEntry;
-import dev.ordeal.harness.environment.Containers.NetworkView;
-import dev.ordeal.harness.environment.Containers.Socket;
+import dev.ordeal.environments.Containers.LogEntry;
+import dev.ordeal.environments.Containers.NetworkView;
+import dev.ordeal.environments.Containers.Socket;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Symptom;
+import dev.ordeal.runner.cells.DiscardedFiles;
+import dev.ordeal.runner.cells.RecoveryResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,7 +116,8 @@ class EvidenceTests {
   @Test
   void a_logged_traceback_counts_as_its_exception() throws IOException {
     List<LogEntry> log =
-        Files.readAllLines(Path.of("src/test/resources/tracebacks/flask.txt")).stream()
+        Files.readAllLines(Path.of("../environments/src/test/resources/tracebacks/flask.txt"))
+            .stream()
             .map(line -> new LogEntry(90, line))
             .toList();
     assertThat(NewErrors.in(log, 10, 100))

@@ -1,8 +1,9 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.recovery.Outcomes.Fate;
-import dev.ordeal.harness.recovery.Outcomes.Sample;
+import dev.ordeal.recovery.Outcomes.Fate;
+import dev.ordeal.recovery.Outcomes.Sample;
 import dev.ordeal.report.search.UserImpact;
 import java.util.ArrayList;
 import java.util.List;

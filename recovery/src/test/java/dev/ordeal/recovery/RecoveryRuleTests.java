@@ -1,9 +1,10 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.walk.WalkStep;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,12 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.target.ServicesTarget;
-import dev.ordeal.harness.walk.ProbeSteps;
-import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.runner.cells.RecoveryTrials;
+import dev.ordeal.runner.cells.ServiceFault;
+import dev.ordeal.runner.walk.ProbeSteps;
+import dev.ordeal.runner.walk.StepText;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,11 +1,11 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.ComposeProject;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.docker.RunningContainers;
-import dev.ordeal.harness.environment.local.LocalEnvironment;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.ComposeProject;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.docker.RunningContainers;
+import dev.ordeal.environments.local.LocalEnvironment;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import java.util.List;
 import java.util.Map;
 import org.testcontainers.containers.ContainerState;

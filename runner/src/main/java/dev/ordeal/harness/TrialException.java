@@ -1,6 +1,6 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.report.secret.Secrets;
 
 /** Says in one line why a trial came to no verdict, and whose fault that is. */

@@ -1,15 +1,15 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.plan.TrialCommand;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.compose.ComposeTarget;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.report.RunStore;
+import dev.ordeal.runner.plan.TrialCommand;
 import dev.ordeal.workload.WorkloadPlan;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Everything that decides how a trial goes. {@link dev.ordeal.harness.plan.TrialOptions} has the
+ * Everything that decides how a trial goes. {@link dev.ordeal.runner.plan.TrialOptions} has the
  * ranges and the text forms.
  *
  * @param name the trial's name, which is also its folder in the run store

@@ -1,8 +1,8 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.environments.ObservedViolation;
+import dev.ordeal.environments.Trace;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.report.RecordedHistory;

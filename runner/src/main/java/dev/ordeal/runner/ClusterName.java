@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.report.RunDirectory;

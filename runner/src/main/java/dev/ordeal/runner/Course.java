@@ -1,14 +1,14 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.drive.LivenessFailure;
-import dev.ordeal.harness.drive.StoppedNodes;
-import dev.ordeal.harness.drive.walk.TakenStep;
-import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.walk.RoleEvent;
-import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.environments.Liveness;
+import dev.ordeal.environments.ObservedViolation;
 import dev.ordeal.report.search.Connection;
+import dev.ordeal.runner.phases.Doubt;
+import dev.ordeal.runner.phases.LivenessFailure;
+import dev.ordeal.runner.phases.StoppedNodes;
+import dev.ordeal.runner.walk.RoleEvent;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walker.TakenStep;
 import dev.ordeal.simulator.race.RaceReport;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.runner.phases.RunningTrial;
 import java.util.ArrayList;
 import java.util.List;
 

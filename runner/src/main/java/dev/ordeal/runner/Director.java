@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 /** Tells the clients and the nemesis of a trial on real nodes what to do, in place of a script. */
 public interface Director {

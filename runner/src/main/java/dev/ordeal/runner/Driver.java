@@ -1,8 +1,8 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.environments.Liveness;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.runner.phases.RunningTrial;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.log.Log;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryWriter;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.client.WorkloadClients;
-import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.runner.clients.WorkloadClients;
+import dev.ordeal.runner.owntests.CommandWorkload;
 import dev.ordeal.workload.KafkaWorkload;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Workload;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
-import dev.ordeal.harness.log.Log;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.NodeFiles;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.Call;

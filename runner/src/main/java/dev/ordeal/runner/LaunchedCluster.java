@@ -1,10 +1,10 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Uninterrupted;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Uninterrupted;
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

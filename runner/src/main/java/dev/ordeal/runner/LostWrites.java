@@ -1,13 +1,13 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.check.anomaly.Observed;
-import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.History;
 import dev.ordeal.model.Action;
+import dev.ordeal.runner.walk.Walk;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
-import dev.ordeal.harness.environment.SentMessage;
+import dev.ordeal.environments.SentMessage;
 import dev.ordeal.harness.target.MessageText.Weight;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.text.Json;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.environments.Deployment;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.report.RunDirectory;

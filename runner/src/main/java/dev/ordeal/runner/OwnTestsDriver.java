@@ -1,12 +1,12 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.commands.OwnTests;
-import dev.ordeal.harness.drive.walk.Traps;
-import dev.ordeal.harness.drive.walk.Walker;
-import dev.ordeal.harness.walk.Walk;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.runner.owntests.OwnTests;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walk.Walk;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walker.Traps;
+import dev.ordeal.runner.walker.Walker;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static dev.ordeal.history.text.Json.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.ordeal.harness.environment.jvm.FreshTarget;
+import dev.ordeal.environments.simulated.jvm.FreshTarget;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;

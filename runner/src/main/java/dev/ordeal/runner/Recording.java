@@ -1,20 +1,20 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import dev.ordeal.check.Budget;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Shortcut;
+import dev.ordeal.environments.SimulatedPrograms;
+import dev.ordeal.environments.Trace;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Shortcut;
-import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.report.secret.SecretFiles;
+import dev.ordeal.runner.phases.Doubt;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.SimulatedPrograms;
+import dev.ordeal.environments.TrialLoop;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.plan.RealCheck;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.history.HistoryWriter;
+import dev.ordeal.runner.phases.Doubt;
+import dev.ordeal.runner.plan.RealCheck;
 import dev.ordeal.simulator.race.RaceReport;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.nemesis.Schedule;
+import dev.ordeal.runner.phases.RunningTrial;
 
 /** Runs the workload's generator and a schedule of faults side by side, until the time limit. */
 record ScheduleDriver(Schedule schedule) implements Driver {

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.SentMessage;
+import dev.ordeal.environments.Trace;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.SentMessage;
-import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.Operation;

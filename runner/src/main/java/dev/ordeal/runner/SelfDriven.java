@@ -1,11 +1,11 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
+import dev.ordeal.environments.simulated.jvm.StartsItsNodes;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.StartsItsNodes;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.History;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.Optional;
 import java.util.function.Supplier;
 

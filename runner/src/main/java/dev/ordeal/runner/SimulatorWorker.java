@@ -1,12 +1,12 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.installed.SharedFiles;
-import dev.ordeal.harness.runner.WorkerChannel.Message;
+import dev.ordeal.runner.WorkerChannel.Message;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.race.Switch;
+import dev.ordeal.targetapi.installed.SharedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 /** The start that shows the roles of a Compose file's services has used up the time of a search. */
 public final class SlowStartException extends RuntimeException {

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.StoppedNodes;
-import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.environments.Deployment;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.phases.StoppedNodes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.ErrorLines;
+import dev.ordeal.environments.TimedLog;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.ErrorLines;
-import dev.ordeal.harness.environment.TimedLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.walk.FaultInjector;
-import dev.ordeal.harness.drive.walk.ScheduledFaults;
-import dev.ordeal.harness.environment.jvm.JvmDeployment;
-import dev.ordeal.harness.environment.jvm.TestBed;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.simulated.jvm.JvmDeployment;
+import dev.ordeal.environments.simulated.jvm.TestBed;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walker.FaultInjector;
+import dev.ordeal.runner.walker.ScheduledFaults;
 import dev.ordeal.workload.Completion;
 import java.util.List;
 import java.util.Map;

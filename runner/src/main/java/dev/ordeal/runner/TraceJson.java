@@ -1,9 +1,9 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static dev.ordeal.history.text.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.environments.Trace;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.nio.file.Files;

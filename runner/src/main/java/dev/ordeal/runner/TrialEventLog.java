@@ -1,13 +1,13 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static dev.ordeal.history.text.Json.JSON;
 
+import dev.ordeal.environments.ObservedViolation;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.drive.LivenessFailure;
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.log.Log;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.phases.LivenessFailure;
+import dev.ordeal.targetapi.log.Log;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;

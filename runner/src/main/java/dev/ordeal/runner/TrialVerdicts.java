@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Findings;
@@ -7,13 +7,13 @@ import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.drive.FaultEffects;
-import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.environments.ObservedViolation;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.history.KeyGroups;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.phases.Doubt;
+import dev.ordeal.runner.phases.FaultEffects;
 import dev.ordeal.workload.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.commands.StepRunner;
-import dev.ordeal.harness.drive.walk.TakenStep;
-import dev.ordeal.harness.drive.walk.Traps;
-import dev.ordeal.harness.drive.walk.Walker;
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.Walk;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.owntests.StepRunner;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.Walk;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walker.TakenStep;
+import dev.ordeal.runner.walker.Traps;
+import dev.ordeal.runner.walker.Walker;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.util.StdConverter;
+import dev.ordeal.environments.Shortcut;
+import dev.ordeal.environments.Trace;
+import dev.ordeal.environments.compose.ComposeSnapshot;
+import dev.ordeal.environments.compose.ServiceState;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.Shortcut;
-import dev.ordeal.harness.environment.Trace;
-import dev.ordeal.harness.environment.compose.ComposeSnapshot;
-import dev.ordeal.harness.environment.compose.ServiceState;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.BufferedReader;

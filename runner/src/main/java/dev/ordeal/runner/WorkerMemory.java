@@ -1,8 +1,8 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.ordeal.harness.environment.worker.WorkerEngine;
-import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.environments.simulated.worker.WorkerEngine;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.simulator.thread.SimulatedThread;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.ImageFetcher;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.ImageFetcher;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.worker.WorkerHost;
-import dev.ordeal.harness.installed.WorkerLauncher;
-import dev.ordeal.harness.runner.WorkerChannel.Supplied;
-import dev.ordeal.harness.target.maven.MavenArtifacts;
+import dev.ordeal.runner.WorkerChannel.Supplied;
 import dev.ordeal.simulator.linux.Unsimulated;
+import dev.ordeal.targetapi.installed.WorkerLauncher;
+import dev.ordeal.targetapi.maven.MavenArtifacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,16 +1,16 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.ShutdownHook;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.worker.WorkerContainer;
+import dev.ordeal.environments.simulated.worker.WorkerEngine;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.ShutdownHook;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.worker.WorkerContainer;
-import dev.ordeal.harness.environment.worker.WorkerEngine;
-import dev.ordeal.harness.environment.worker.WorkerHost;
-import dev.ordeal.harness.target.maven.FetchedLibraries;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.targetapi.maven.FetchedLibraries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketException;

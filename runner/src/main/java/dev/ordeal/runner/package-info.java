@@ -1,7 +1,7 @@
 /**
- * Runs one trial. Read first: {@link dev.ordeal.harness.runner.TrialLifecycle}, which takes a plan
- * from launch to report, then {@code TrialRunner}, which takes a cluster through the phases of a
- * trial, and {@code Driver}. {@link dev.ordeal.harness.runner.SimulatedTrial} runs a trial without
- * a directory or report.
+ * Runs one trial. Read first: {@link dev.ordeal.runner.TrialLifecycle}, which takes a plan from
+ * launch to report, then {@code TrialRunner}, which takes a cluster through the phases of a trial,
+ * and {@code Driver}. {@link dev.ordeal.runner.SimulatedTrial} runs a trial without a directory or
+ * report.
  */
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;

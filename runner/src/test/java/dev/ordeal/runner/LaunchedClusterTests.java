@@ -1,9 +1,9 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.Deployment;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.environment.Deployment;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;

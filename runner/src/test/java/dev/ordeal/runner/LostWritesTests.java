@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,11 +6,11 @@ import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.invariant.Invariants;
-import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
+import dev.ordeal.runner.scenario.Failure;
 import dev.ordeal.workload.Workloads;
 import java.util.ArrayList;
 import java.util.List;

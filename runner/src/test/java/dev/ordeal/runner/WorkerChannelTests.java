@@ -1,8 +1,8 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
+import dev.ordeal.runner.SimulatedState.TimedEvent;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import dev.ordeal.check.explain.Phrases;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

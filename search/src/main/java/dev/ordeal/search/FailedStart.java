@@ -1,12 +1,12 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.explore.FailureStore;
-import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.search.explorer.FailureStore;
+import dev.ordeal.search.explorer.SeedPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.jvm.ProbedClasses;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.jvm.ProbedClasses;
-import dev.ordeal.harness.environment.worker.WorkerHost;
-import dev.ordeal.harness.installed.CommandResult;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.targetapi.installed.CommandResult;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;

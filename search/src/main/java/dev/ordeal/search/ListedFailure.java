@@ -1,6 +1,5 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
-import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
 import dev.ordeal.report.RunDirectory;
@@ -9,6 +8,7 @@ import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
 import dev.ordeal.report.secret.SecretFiles;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.scenario.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.explore.CoveragePlan;
-import dev.ordeal.harness.explore.ExplorationProgress;
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.explore.FailureStore;
-import dev.ordeal.harness.explore.Finding;
-import dev.ordeal.harness.explore.SystemProbe;
-import dev.ordeal.harness.recovery.table.TableProgress;
-import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.recovery.table.TableProgress;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.search.explorer.CoveragePlan;
+import dev.ordeal.search.explorer.ExplorationProgress;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.search.explorer.FailureStore;
+import dev.ordeal.search.explorer.Finding;
+import dev.ordeal.search.explorer.SystemProbe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

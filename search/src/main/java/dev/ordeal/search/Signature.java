@@ -1,10 +1,10 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioNeeds;
 import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioNeeds;
+import dev.ordeal.search.explorer.ExplorationSpace;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
-import dev.ordeal.harness.environment.jvm.ProbedClasses;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.environments.simulated.jvm.ProbedClasses;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import java.io.IOException;

@@ -1,16 +1,16 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioVariants;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Capability;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioVariants;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
-import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.explore.Strategy;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioVariants;
+import dev.ordeal.environments.Liveness;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioVariants;
+import dev.ordeal.search.explorer.SeedPath;
+import dev.ordeal.search.explorer.Strategy;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Searches around one scenario. The seed of a path is the number of its variant. */

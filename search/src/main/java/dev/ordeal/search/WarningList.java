@@ -1,15 +1,15 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
-import dev.ordeal.harness.drive.commands.CommandWorkload;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.secret.SecretFiles;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.owntests.CommandWorkload;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioText;
 import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.ScenarioNeeds;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.ScenarioNeeds;
+import dev.ordeal.search.explorer.SeedPath;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.TreeSet;

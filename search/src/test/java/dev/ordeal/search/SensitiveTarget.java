@@ -1,4 +1,4 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Launch;

@@ -1,25 +1,25 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.Shortcut;
+import dev.ordeal.environments.Trace;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.Shortcut;
-import dev.ordeal.harness.environment.Trace;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.explore.Explorer;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.search.explorer.Explorer;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.SetWorkload;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.search;
+package dev.ordeal.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.ScenarioNeeds;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.ScenarioNeeds;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;

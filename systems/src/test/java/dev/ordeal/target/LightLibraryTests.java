@@ -2,14 +2,14 @@ package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

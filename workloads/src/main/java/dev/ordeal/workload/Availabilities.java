@@ -1,7 +1,7 @@
 package dev.ordeal.workload;
 
 import dev.ordeal.check.Checker;
-import dev.ordeal.check.invariant.Availability;
+import dev.ordeal.check.invariant.AvailabilityChecker;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -31,6 +31,6 @@ final class Availabilities {
   /** Returns the checker that also asks for this availability, if any is set. */
   static Checker checker(Settings settings, Checker checker) {
     double least = settings.get(LEAST);
-    return least == 0 ? checker : new Availability(checker, least);
+    return least == 0 ? checker : new AvailabilityChecker(checker, least);
   }
 }

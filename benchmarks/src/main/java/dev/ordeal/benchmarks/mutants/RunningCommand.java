@@ -1,7 +1,7 @@
 package dev.ordeal.benchmarks.mutants;
 
+import dev.ordeal.environments.ShutdownHook;
 import dev.ordeal.harness.bench.CpuClock;
-import dev.ordeal.harness.environment.ShutdownHook;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageCache;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.Replica;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.image.ImageCache;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.Replica;
+import dev.ordeal.environments.stack.Stack;
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.linux.ContainerOptions;
 import dev.ordeal.simulator.linux.Mount;

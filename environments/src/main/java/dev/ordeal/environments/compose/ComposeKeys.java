@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.container.ContainerSetting;
-import dev.ordeal.harness.environment.container.SettingsCheck;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.ComposeValues;
-import dev.ordeal.harness.stack.Replica;
-import dev.ordeal.harness.stack.VolumeMount;
+import dev.ordeal.environments.simulated.container.ContainerSetting;
+import dev.ordeal.environments.simulated.container.SettingsCheck;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.ComposeValues;
+import dev.ordeal.environments.stack.Replica;
+import dev.ordeal.environments.stack.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

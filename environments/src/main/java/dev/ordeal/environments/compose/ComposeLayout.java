@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.Replica;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.Replica;
+import dev.ordeal.environments.stack.Stack;
 import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.report.NodeNames;
 import dev.ordeal.workload.settings.Setting;

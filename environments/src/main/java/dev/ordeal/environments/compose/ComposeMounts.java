@@ -1,16 +1,16 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.container.MountSource;
-import dev.ordeal.harness.environment.container.MountSource.Bound;
-import dev.ordeal.harness.environment.container.MountSource.InMemory;
-import dev.ordeal.harness.environment.container.MountSource.Named;
-import dev.ordeal.harness.environment.container.MountSource.Text;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.ComposeValues;
-import dev.ordeal.harness.stack.Replica;
-import dev.ordeal.harness.stack.Stack;
-import dev.ordeal.harness.stack.VolumeMount;
+import dev.ordeal.environments.simulated.container.MountSource;
+import dev.ordeal.environments.simulated.container.MountSource.Bound;
+import dev.ordeal.environments.simulated.container.MountSource.InMemory;
+import dev.ordeal.environments.simulated.container.MountSource.Named;
+import dev.ordeal.environments.simulated.container.MountSource.Text;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.ComposeValues;
+import dev.ordeal.environments.stack.Replica;
+import dev.ordeal.environments.stack.Stack;
+import dev.ordeal.environments.stack.VolumeMount;
 import dev.ordeal.simulator.linux.Owner;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.ComposeValues;
-import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.ComposeValues;
+import dev.ordeal.environments.stack.Replica;
 import dev.ordeal.simulator.net.Attachment;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

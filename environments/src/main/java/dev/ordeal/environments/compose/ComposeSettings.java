@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import static dev.ordeal.harness.target.StackSettings.text;
 
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.environments.docker.DockerEnvironment;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Judge;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.docker.cluster.ImageFinder;
-import dev.ordeal.harness.environment.docker.compose.ComposeFiles;
-import dev.ordeal.harness.environment.docker.compose.ResolvedCompose;
-import dev.ordeal.harness.environment.worker.WorkerHost;
-import dev.ordeal.harness.installed.SharedFiles;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.docker.cluster.ImageFinder;
+import dev.ordeal.environments.docker.compose.ComposeFiles;
+import dev.ordeal.environments.docker.compose.ResolvedCompose;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.history.text.Json;
+import dev.ordeal.targetapi.installed.SharedFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.container.ContainerDefinition;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.container.MountSource;
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.Replica;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.simulated.container.ContainerDefinition;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
+import dev.ordeal.environments.simulated.container.MountSource;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.Replica;
+import dev.ordeal.environments.stack.Stack;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

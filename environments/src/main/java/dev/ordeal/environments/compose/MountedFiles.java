@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.linux.StoredRuns;

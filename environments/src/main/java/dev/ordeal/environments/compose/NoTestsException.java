@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 /** Says that a Compose file has nothing by which a recovery could be judged. */
 public final class NoTestsException extends IllegalArgumentException {

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.container.ContainerDefinition;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.ComposeValues;
+import dev.ordeal.environments.simulated.container.ContainerDefinition;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.ComposeValues;
 import dev.ordeal.simulator.linux.ContainerOptions;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.linux.Ulimit;

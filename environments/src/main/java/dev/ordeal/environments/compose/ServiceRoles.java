@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.environment.docker.compose.TestServices;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.environments.docker.compose.TestServices;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.Replica;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.StackSettings;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import java.util.List;
 

@@ -1,17 +1,17 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.container.MountSource;
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.docker.compose.ComposeFiles;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.environments.docker.compose.ComposeFiles;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
+import dev.ordeal.environments.simulated.container.MountSource;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.stack.Replica;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.targetapi.shell.Shell;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import java.util.ArrayList;

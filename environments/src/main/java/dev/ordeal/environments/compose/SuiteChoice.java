@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.compose.ComposeFiles;
-import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.compose.ComposeFiles;
+import dev.ordeal.environments.simulated.image.ImageConfig;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.Stack;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.TestSuite;

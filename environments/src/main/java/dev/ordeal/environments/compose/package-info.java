@@ -3,4 +3,4 @@
  * simulator, {@code ComposeSnapshot} asks Compose and the engine, and {@code SimulatedStack}
  * describes the containers.
  */
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;

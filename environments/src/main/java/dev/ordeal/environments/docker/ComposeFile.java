@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.compose.ComposeFiles;
-import dev.ordeal.harness.file.Value;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.compose.ComposeFiles;
+import dev.ordeal.targetapi.yaml.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.compose.ProjectContainers;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.compose.ProjectContainers;
 import java.util.List;
 import org.testcontainers.containers.ContainerState;
 

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.docker.compose.StackCopies;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.docker.compose.StackCopies;
 import dev.ordeal.harness.target.Launch;
 import java.time.Duration;
 import java.util.Optional;

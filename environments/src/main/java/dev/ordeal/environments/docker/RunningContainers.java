@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.environment.docker.cluster.Engine;
-import dev.ordeal.harness.environment.docker.compose.Borrower;
-import dev.ordeal.harness.environment.docker.compose.ComposeServices;
-import dev.ordeal.harness.environment.docker.compose.DockerLeftovers;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.Leftover;
+import dev.ordeal.environments.docker.cluster.Engine;
+import dev.ordeal.environments.docker.compose.Borrower;
+import dev.ordeal.environments.docker.compose.ComposeServices;
+import dev.ordeal.environments.docker.compose.DockerLeftovers;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import java.util.List;

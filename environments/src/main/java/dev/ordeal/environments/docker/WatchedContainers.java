@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.real.NodeEvents;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.real.NodeEvents;
 import java.util.Optional;
 
 /** Makes the environment {@code docker} with nodes that report their events. */

@@ -1,6 +1,6 @@
 /**
  * The environments that run a cluster in containers. Start with {@link
- * dev.ordeal.harness.environment.docker.DockerEnvironment}. It leaves Ordeal's own containers to
- * the package {@code cluster}, and all others to the package {@code compose}.
+ * dev.ordeal.environments.docker.DockerEnvironment}. It leaves Ordeal's own containers to the
+ * package {@code cluster}, and all others to the package {@code compose}.
  */
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;

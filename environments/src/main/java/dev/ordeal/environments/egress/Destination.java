@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.egress;
+package dev.ordeal.environments.egress;
 
 import dev.ordeal.check.explain.Phrases;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.egress;
+package dev.ordeal.environments.egress;
 
 import java.time.Duration;
 import java.util.LinkedHashSet;

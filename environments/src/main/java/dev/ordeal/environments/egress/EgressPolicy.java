@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.egress;
+package dev.ordeal.environments.egress;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,5 +1,5 @@
 /**
  * Keeps track of what the real copies of a stack send to hosts outside, and does no I/O. Read
- * {@link dev.ordeal.harness.environment.egress.EgressPolicy} first.
+ * {@link dev.ordeal.environments.egress.EgressPolicy} first.
  */
-package dev.ordeal.harness.environment.egress;
+package dev.ordeal.environments.egress;

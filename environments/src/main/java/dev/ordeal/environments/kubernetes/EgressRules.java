@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.egress.SharedHosts;
+import dev.ordeal.environments.egress.SharedHosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

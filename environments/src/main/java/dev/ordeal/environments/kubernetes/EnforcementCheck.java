@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.environments.LaunchProgress;
 import java.time.Duration;
 import java.util.List;
 

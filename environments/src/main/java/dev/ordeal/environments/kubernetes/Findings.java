@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.Pods;
+import dev.ordeal.environments.Pods;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;
 import dev.ordeal.report.search.Diagnosis.Symptom;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.environments.LaunchProgress;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
 import java.util.ArrayList;

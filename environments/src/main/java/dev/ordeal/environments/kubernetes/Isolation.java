@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.ordeal.harness.environment.egress.SharedHosts;
+import dev.ordeal.environments.egress.SharedHosts;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.environment.egress.EgressPolicy;
-import dev.ordeal.harness.environment.egress.SharedHosts;
-import dev.ordeal.harness.environment.local.HostProcess;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.Leftover;
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.environments.egress.EgressPolicy;
+import dev.ordeal.environments.egress.SharedHosts;
+import dev.ordeal.environments.local.HostProcess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import java.io.IOException;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
-import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.environments.RealStack;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;

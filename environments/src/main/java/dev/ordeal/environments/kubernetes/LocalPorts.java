@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.local.link.PortRelay;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.local.link.PortRelay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.Leftover;
 import dev.ordeal.history.text.Json;
+import dev.ordeal.targetapi.installed.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

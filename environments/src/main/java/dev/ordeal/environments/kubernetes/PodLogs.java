@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
-import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.environments.Containers;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

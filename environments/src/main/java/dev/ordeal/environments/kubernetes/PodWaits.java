@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.ErrorLines;
+import dev.ordeal.environments.ErrorLines;
 import dev.ordeal.report.secret.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.RelayClient;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.RelayClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

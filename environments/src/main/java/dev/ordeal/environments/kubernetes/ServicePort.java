@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.workload.settings.Nearest;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.RelayClient;
-import dev.ordeal.harness.environment.RequestSender;
-import dev.ordeal.harness.environment.local.link.PortRelay;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.RelayClient;
+import dev.ordeal.environments.RequestSender;
+import dev.ordeal.environments.local.link.PortRelay;
 import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.environments.Containers;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.workload.settings.Durations;
 import java.util.List;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.Threads;
+import dev.ordeal.environments.Threads;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;

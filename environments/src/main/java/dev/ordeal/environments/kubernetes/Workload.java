@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.stack.Stack;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;

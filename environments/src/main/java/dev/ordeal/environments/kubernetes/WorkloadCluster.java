@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.kubernetes;
+package dev.ordeal.environments.kubernetes;
 
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.local.link.ConnectionProbe;
-import dev.ordeal.harness.environment.local.link.ConnectionProbe.Outcome;
-import dev.ordeal.harness.environment.local.link.Direction;
-import dev.ordeal.harness.environment.local.link.LinkNetwork;
-import dev.ordeal.harness.environment.local.link.LinkPlan;
-import dev.ordeal.harness.environment.real.NodeQuery;
+import dev.ordeal.environments.local.link.ConnectionProbe;
+import dev.ordeal.environments.local.link.ConnectionProbe.Outcome;
+import dev.ordeal.environments.local.link.Direction;
+import dev.ordeal.environments.local.link.LinkNetwork;
+import dev.ordeal.environments.local.link.LinkPlan;
+import dev.ordeal.environments.real.NodeQuery;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;

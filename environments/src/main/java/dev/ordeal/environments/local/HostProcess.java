@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.installed.ProcessTree;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.Leftover;
+import dev.ordeal.targetapi.installed.ProcessTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

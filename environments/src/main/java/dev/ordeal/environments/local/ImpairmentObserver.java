@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.local.link.ConnectionProbe;
-import dev.ordeal.harness.environment.local.link.ConnectionProbe.Outcome;
-import dev.ordeal.harness.environment.local.link.Direction;
-import dev.ordeal.harness.environment.local.link.LinkNetwork;
-import dev.ordeal.harness.environment.local.link.Traffic;
+import dev.ordeal.environments.local.link.ConnectionProbe;
+import dev.ordeal.environments.local.link.ConnectionProbe.Outcome;
+import dev.ordeal.environments.local.link.Direction;
+import dev.ordeal.environments.local.link.LinkNetwork;
+import dev.ordeal.environments.local.link.Traffic;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Impairment;

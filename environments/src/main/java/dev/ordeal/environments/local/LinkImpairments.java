@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.local.link.Direction;
-import dev.ordeal.harness.environment.local.link.LinkNetwork;
-import dev.ordeal.harness.environment.local.link.LinkQuality;
-import dev.ordeal.harness.environment.real.RealLinks;
+import dev.ordeal.environments.local.link.Direction;
+import dev.ordeal.environments.local.link.LinkNetwork;
+import dev.ordeal.environments.local.link.LinkQuality;
+import dev.ordeal.environments.real.RealLinks;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Impairment;

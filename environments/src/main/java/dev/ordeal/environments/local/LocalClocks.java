@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.NodeClock;
-import dev.ordeal.harness.installed.CommandResult;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.NodeClock;
 import dev.ordeal.history.text.Resources;
+import dev.ordeal.targetapi.installed.CommandResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

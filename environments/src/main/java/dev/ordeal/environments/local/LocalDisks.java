@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.real.RealDisk;
-import dev.ordeal.harness.installed.CommandResult;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.real.RealDisk;
+import dev.ordeal.targetapi.installed.CommandResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

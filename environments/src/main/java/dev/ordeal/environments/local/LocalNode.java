@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.FsyncTimes;
-import dev.ordeal.harness.environment.real.RealDisk;
-import dev.ordeal.harness.environment.real.RealNode;
+import dev.ordeal.environments.FsyncTimes;
+import dev.ordeal.environments.real.RealDisk;
+import dev.ordeal.environments.real.RealNode;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.io.IOException;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.ClusterActions;
-import dev.ordeal.harness.environment.real.RealCluster;
+import dev.ordeal.environments.ClusterActions;
+import dev.ordeal.environments.real.RealCluster;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Evidence;

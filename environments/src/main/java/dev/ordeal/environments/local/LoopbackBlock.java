@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.local.link.Direction;
-import dev.ordeal.harness.environment.local.link.LinkPlan;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.local.link.Direction;
+import dev.ordeal.environments.local.link.LinkPlan;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.nemesis.Grudge;
 import java.io.IOException;

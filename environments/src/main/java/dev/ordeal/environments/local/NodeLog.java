@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.real.LastLine;
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.real.LastLine;
 import dev.ordeal.report.log.ProcessMark;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;

@@ -1,21 +1,21 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.environment.ClusterActions;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.NodeLaunch;
-import dev.ordeal.harness.environment.OtherUser;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.real.NodeParts;
-import dev.ordeal.harness.installed.ProcessTree;
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.environments.ClusterActions;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.NodeLaunch;
+import dev.ordeal.environments.OtherUser;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.real.NodeParts;
 import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.ProgramScript;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.report.log.ProcessMark;
+import dev.ordeal.targetapi.installed.ProcessTree;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.real.NodeEvents;
+import dev.ordeal.environments.real.NodeEvents;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.io.IOException;

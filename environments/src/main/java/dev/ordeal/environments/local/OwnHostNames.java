@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.installed.CommandResult;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.targetapi.installed.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

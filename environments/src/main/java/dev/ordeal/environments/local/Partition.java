@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.local.CutObserver.Observation;
-import dev.ordeal.harness.environment.local.link.Direction;
-import dev.ordeal.harness.environment.local.link.LinkNetwork;
-import dev.ordeal.harness.environment.local.link.Traffic;
-import dev.ordeal.harness.environment.real.RealLinks;
+import dev.ordeal.environments.local.CutObserver.Observation;
+import dev.ordeal.environments.local.link.Direction;
+import dev.ordeal.environments.local.link.LinkNetwork;
+import dev.ordeal.environments.local.link.Traffic;
+import dev.ordeal.environments.real.RealLinks;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Grudge;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.installed.CommandResult;
+import dev.ordeal.environments.Threads;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
+import dev.ordeal.targetapi.installed.CommandResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

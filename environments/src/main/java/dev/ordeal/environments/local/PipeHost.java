@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.RealTimeLoop;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.stdio.NodeProgram;
-import dev.ordeal.harness.environment.stdio.ProgramHost;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.RealTimeLoop;
+import dev.ordeal.environments.TrialLoop;
+import dev.ordeal.environments.stdio.NodeProgram;
+import dev.ordeal.environments.stdio.ProgramHost;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

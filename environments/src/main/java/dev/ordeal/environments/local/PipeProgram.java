@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.stdio.NodeProgram;
-import dev.ordeal.harness.installed.ProcessTree;
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.stdio.NodeProgram;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.report.log.ProcessMark;
+import dev.ordeal.targetapi.installed.ProcessTree;
+import dev.ordeal.targetapi.log.Log;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;

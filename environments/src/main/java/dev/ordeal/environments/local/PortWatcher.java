@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.local.link.LinkNetwork;
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.environments.local.link.LinkNetwork;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;

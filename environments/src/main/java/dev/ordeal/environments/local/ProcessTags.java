@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.environments.HarnessId;
 import java.util.Map;
 import java.util.Optional;
 

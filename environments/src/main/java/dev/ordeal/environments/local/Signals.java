@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.installed.CommandResult;
+import dev.ordeal.targetapi.installed.CommandResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

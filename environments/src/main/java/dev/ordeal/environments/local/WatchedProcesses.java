@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.real.NodeEvents;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.real.NodeEvents;
 
 /** Makes the environment {@code local} with nodes that report their events. */
 public final class WatchedProcesses {

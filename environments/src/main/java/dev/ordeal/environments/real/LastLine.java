@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
-import dev.ordeal.harness.environment.ErrorLines;
+import dev.ordeal.environments.ErrorLines;
 import java.util.List;
 
 /** Picks the line of a process's output that most likely says why it has ended. */

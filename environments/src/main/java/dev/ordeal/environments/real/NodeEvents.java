@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.installed.CommandResult;
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.history.text.Resources;
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.targetapi.installed.CommandResult;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
-import dev.ordeal.harness.environment.FsyncTimes;
-import dev.ordeal.harness.environment.real.RealNode.State;
+import dev.ordeal.environments.FsyncTimes;
+import dev.ordeal.environments.real.RealNode.State;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;

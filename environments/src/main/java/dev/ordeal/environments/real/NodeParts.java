@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
-import dev.ordeal.harness.environment.NodeClock;
+import dev.ordeal.environments.NodeClock;
 import dev.ordeal.harness.target.ClientView;
 import java.io.IOException;
 import java.util.Optional;

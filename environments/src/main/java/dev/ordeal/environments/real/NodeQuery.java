@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
-import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.environments.Unready;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,11 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
-import dev.ordeal.harness.environment.Answers;
-import dev.ordeal.harness.environment.ClusterActions;
-import dev.ordeal.harness.environment.Leaders;
-import dev.ordeal.harness.environment.LiveMembers;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.real.RealNode.State;
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.environments.Answers;
+import dev.ordeal.environments.ClusterActions;
+import dev.ordeal.environments.Leaders;
+import dev.ordeal.environments.LiveMembers;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.real.RealNode.State;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
@@ -18,6 +17,7 @@ import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
 import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.nemesis.Skew;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

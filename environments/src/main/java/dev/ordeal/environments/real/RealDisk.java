@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
-import dev.ordeal.harness.environment.FsyncTimes;
+import dev.ordeal.environments.FsyncTimes;
 import java.util.List;
 
 /** A file system of its own for the data of one node, which {@code disks.pl} makes fail. */

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Grudge;

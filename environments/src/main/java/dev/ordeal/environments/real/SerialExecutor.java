@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;

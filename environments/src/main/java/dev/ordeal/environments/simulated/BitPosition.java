@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
 /**
  * The position of one bit on a disk.

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
 /**
  * A machine's monotonic clock. It starts at a random time, drifts a little, can be made faulty, and

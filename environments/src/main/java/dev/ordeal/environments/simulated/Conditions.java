@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
 import static dev.ordeal.history.text.Json.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

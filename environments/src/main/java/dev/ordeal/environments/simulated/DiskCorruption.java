@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.machine.MachineObserver;
-import dev.ordeal.harness.environment.machine.ProcessFaults;
+import dev.ordeal.environments.simulated.machine.MachineObserver;
+import dev.ordeal.environments.simulated.machine.ProcessFaults;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;

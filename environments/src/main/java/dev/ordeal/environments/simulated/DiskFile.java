@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
 import dev.ordeal.harness.target.SimulatedDisk;
 import java.util.ArrayList;

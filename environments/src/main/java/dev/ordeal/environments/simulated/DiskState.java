@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.machine.MachineDisk;
+import dev.ordeal.environments.simulated.machine.MachineDisk;
 import java.io.IOException;
 
 /** The current faults of a disk (slow, full, failing fsyncs), and statistics of their effects. */

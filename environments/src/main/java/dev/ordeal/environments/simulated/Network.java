@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.machine.FaultyNetwork;
+import dev.ordeal.environments.simulated.machine.FaultyNetwork;
 import dev.ordeal.nemesis.Impairment;
 import dev.ordeal.nemesis.Impairment.Kind;
 import java.util.List;

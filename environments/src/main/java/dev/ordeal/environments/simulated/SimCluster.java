@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.Leaders;
-import dev.ordeal.harness.environment.machine.MachineCluster;
+import dev.ordeal.environments.Leaders;
+import dev.ordeal.environments.simulated.machine.MachineCluster;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Evidence;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.environment.SentMessage;
-import dev.ordeal.harness.environment.Trace;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.ObservedViolation;
+import dev.ordeal.environments.SentMessage;
+import dev.ordeal.environments.Trace;
+import dev.ordeal.environments.TrialLoop;
+import dev.ordeal.environments.Unready;
 import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.Operation;

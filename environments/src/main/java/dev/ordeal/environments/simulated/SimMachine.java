@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.machine.Machine;
-import dev.ordeal.harness.environment.machine.MachineDisk;
+import dev.ordeal.environments.simulated.machine.Machine;
+import dev.ordeal.environments.simulated.machine.MachineDisk;
 import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Completion;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.GroupMembers;
-import dev.ordeal.harness.environment.PresentMembers;
-import dev.ordeal.harness.environment.machine.MachineObserver;
+import dev.ordeal.environments.GroupMembers;
+import dev.ordeal.environments.PresentMembers;
+import dev.ordeal.environments.simulated.machine.MachineObserver;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.util.List;

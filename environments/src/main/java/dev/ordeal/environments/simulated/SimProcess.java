@@ -1,6 +1,5 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.SimulatedDisk;
 import dev.ordeal.harness.target.SimulatedHost;
 import dev.ordeal.harness.target.SimulatedNode;
@@ -8,6 +7,7 @@ import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.targetapi.log.Log;
 import dev.ordeal.workload.Completion;
 import java.io.IOException;
 import java.util.ArrayList;

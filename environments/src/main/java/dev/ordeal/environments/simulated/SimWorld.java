@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.machine.MachineWorld;
+import dev.ordeal.environments.simulated.machine.MachineWorld;
 import dev.ordeal.harness.target.Violation;
 
 /**

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.environments.Trace;
 import java.util.Locale;
 import java.util.zip.CRC32C;
 

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.environments.ObservedViolation;
 import dev.ordeal.harness.target.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;

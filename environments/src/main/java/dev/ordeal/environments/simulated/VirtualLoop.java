@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
-import dev.ordeal.harness.environment.TimerQueue;
-import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.environments.TimerQueue;
+import dev.ordeal.environments.TrialLoop;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 

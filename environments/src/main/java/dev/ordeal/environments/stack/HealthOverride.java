@@ -1,6 +1,6 @@
-package dev.ordeal.harness.stack;
+package dev.ordeal.environments.stack;
 
-import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.environments.simulated.image.ImageConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.stack;
+package dev.ordeal.environments.stack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.stack;
+package dev.ordeal.environments.stack;
 
 import dev.ordeal.history.text.Sha256;
 

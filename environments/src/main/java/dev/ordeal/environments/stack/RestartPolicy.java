@@ -1,4 +1,4 @@
-package dev.ordeal.harness.stack;
+package dev.ordeal.environments.stack;
 
 import java.util.OptionalInt;
 

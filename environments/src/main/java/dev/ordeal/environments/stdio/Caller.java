@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

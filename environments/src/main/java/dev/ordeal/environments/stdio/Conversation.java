@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
-import dev.ordeal.harness.environment.SentMessage;
+import dev.ordeal.environments.SentMessage;
 import dev.ordeal.harness.target.MessageText;
 import java.util.ArrayList;
 import java.util.Collections;

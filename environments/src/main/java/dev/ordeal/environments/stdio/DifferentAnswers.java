@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
 import java.util.List;
 import java.util.Optional;
@@ -6,10 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the node that answered the same message differently in two runs of a trial. */
-final class Answers {
+final class DifferentAnswers {
   private static final Pattern WROTE = Pattern.compile("(\\S+ s): ((\\S+) wrote (.*))");
 
-  private Answers() {}
+  private DifferentAnswers() {}
 
   /**
    * Returns which node it was, and both answers; empty if the runs differ otherwise.

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -9,12 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Writes all messages of a trial to a file, one JSON object a line. */
-final class MessageLog implements AutoCloseable {
+final class MessageFile implements AutoCloseable {
   private final Path file;
   private final BufferedWriter writer;
   private boolean closed;
 
-  MessageLog(Path file) throws IOException {
+  MessageFile(Path file) throws IOException {
     this.file = file;
     this.writer = Files.newBufferedWriter(file);
   }

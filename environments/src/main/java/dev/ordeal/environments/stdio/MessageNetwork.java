@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
-import dev.ordeal.harness.environment.machine.FaultyNetwork;
+import dev.ordeal.environments.simulated.machine.FaultyNetwork;
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.nemesis.Impairment;
 import dev.ordeal.nemesis.Impairment.Kind;
@@ -34,7 +34,7 @@ final class MessageNetwork extends FaultyNetwork {
   private final MessageProgram program;
   private final boolean isVirtual;
   private final SplittableRandom random;
-  private final MessageLog log;
+  private final MessageFile log;
   private final Conversation conversation = new Conversation();
   private final Map<String, Receiver> nodes = new LinkedHashMap<>();
   private final Map<String, Receiver> services = new LinkedHashMap<>();
@@ -52,7 +52,7 @@ final class MessageNetwork extends FaultyNetwork {
       MessageProgram program,
       boolean isVirtual,
       SplittableRandom random,
-      MessageLog log) {
+      MessageFile log) {
     super(world);
     this.world = world;
     this.program = program;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.environment.Trace;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.machine.MachineWorld;
+import dev.ordeal.environments.ObservedViolation;
+import dev.ordeal.environments.Trace;
+import dev.ordeal.environments.TrialLoop;
+import dev.ordeal.environments.simulated.machine.MachineWorld;
 import dev.ordeal.harness.target.Violation;
 import java.util.ArrayList;
 import java.util.Collections;

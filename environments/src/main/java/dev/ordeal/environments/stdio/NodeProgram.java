@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
 import dev.ordeal.nemesis.Evidence.Effect;
 import java.io.IOException;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.TrialLoop;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
-import dev.ordeal.harness.environment.Answers;
-import dev.ordeal.harness.environment.machine.MachineCluster;
+import dev.ordeal.environments.Answers;
+import dev.ordeal.environments.simulated.machine.MachineCluster;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;

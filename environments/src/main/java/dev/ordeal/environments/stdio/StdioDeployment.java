@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.environment.SentMessage;
-import dev.ordeal.harness.environment.Trace;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.ObservedViolation;
+import dev.ordeal.environments.SentMessage;
+import dev.ordeal.environments.Trace;
+import dev.ordeal.environments.TrialLoop;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Capability;
@@ -39,7 +39,7 @@ public final class StdioDeployment implements Deployment {
   private final MessageProgram program;
   private final String workload;
   private final WorkDirectory directory;
-  private final MessageLog log;
+  private final MessageFile log;
   private final MessageWorld world;
   private final MessageNetwork network;
   private final Map<String, StdioMachine> machines = new LinkedHashMap<>();
@@ -53,7 +53,7 @@ public final class StdioDeployment implements Deployment {
     this.program = program;
     this.workload = plan.workload();
     this.directory = directory;
-    this.log = new MessageLog(directory.path().resolve(MESSAGES));
+    this.log = new MessageFile(directory.path().resolve(MESSAGES));
     this.world = new MessageWorld(host.loop(), host.isVirtual());
     SplittableRandom random = new SplittableRandom(plan.seed() ^ NETWORK_SEED);
     this.network = new MessageNetwork(world, program, host.isVirtual(), random.split(), log);
@@ -120,7 +120,7 @@ public final class StdioDeployment implements Deployment {
 
   @Override
   public Optional<String> differentAnswer(List<String> earlier) {
-    return Answers.different(earlier, world.steps());
+    return DifferentAnswers.different(earlier, world.steps());
   }
 
   @Override

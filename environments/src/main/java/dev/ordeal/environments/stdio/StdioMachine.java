@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.machine.Machine;
-import dev.ordeal.harness.environment.machine.MachineDisk;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.machine.Machine;
+import dev.ordeal.environments.simulated.machine.MachineDisk;
 import dev.ordeal.harness.target.MessageProgram.ProtocolException;
 import dev.ordeal.nemesis.Evidence.Effect;
 import java.io.IOException;

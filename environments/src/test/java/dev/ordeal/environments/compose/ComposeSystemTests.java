@@ -1,18 +1,18 @@
-package dev.ordeal.harness.environment.compose;
+package dev.ordeal.environments.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.container.MountSource;
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.ComposeValues;
-import dev.ordeal.harness.stack.RestartPolicy;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
+import dev.ordeal.environments.simulated.container.MountSource;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.image.ImageConfig;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.ComposeValues;
+import dev.ordeal.environments.stack.RestartPolicy;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.linux.ImageFiles;
 import java.io.IOException;

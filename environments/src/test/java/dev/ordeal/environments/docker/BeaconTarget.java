@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;

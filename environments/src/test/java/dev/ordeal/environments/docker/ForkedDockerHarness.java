@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.nemesis.Capability;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.docker.cluster.DockerEngine;
-import dev.ordeal.harness.environment.docker.cluster.Engine;
-import dev.ordeal.harness.environment.docker.cluster.Labels;
-import dev.ordeal.harness.environment.docker.cluster.Machines;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.docker.cluster.DockerEngine;
+import dev.ordeal.environments.docker.cluster.Engine;
+import dev.ordeal.environments.docker.cluster.Labels;
+import dev.ordeal.environments.docker.cluster.Machines;
 import java.lang.reflect.Proxy;
 import java.net.SocketException;
 import java.time.Duration;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.local.link.Direction;
-import dev.ordeal.harness.environment.local.link.LinkNetwork;
+import dev.ordeal.environments.local.link.Direction;
+import dev.ordeal.environments.local.link.LinkNetwork;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;

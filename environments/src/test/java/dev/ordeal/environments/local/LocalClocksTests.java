@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.ordeal.harness.environment.NodeClock;
+import dev.ordeal.environments.NodeClock;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Files;

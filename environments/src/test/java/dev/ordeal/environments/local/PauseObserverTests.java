@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.stdio.NodeProgram;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.stdio.NodeProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.observed;
+package dev.ordeal.environments.observed;
 
 import dev.ordeal.harness.target.HostPort;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.observed;
+package dev.ordeal.environments.observed;
 
-import dev.ordeal.harness.environment.observed.Effect.Amount;
+import dev.ordeal.environments.observed.Effect.Amount;
 import java.util.List;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.observed;
+package dev.ordeal.environments.observed;
 
-import dev.ordeal.harness.environment.observed.Effect.Amount;
-import dev.ordeal.harness.environment.observed.Nodes.Beats;
-import dev.ordeal.harness.environment.observed.Nodes.Link;
+import dev.ordeal.environments.observed.Effect.Amount;
+import dev.ordeal.environments.observed.Nodes.Beats;
+import dev.ordeal.environments.observed.Nodes.Link;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

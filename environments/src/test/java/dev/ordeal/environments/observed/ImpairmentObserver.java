@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.observed;
+package dev.ordeal.environments.observed;
 
-import dev.ordeal.harness.environment.observed.Nodes.Beats;
-import dev.ordeal.harness.environment.observed.Nodes.Link;
+import dev.ordeal.environments.observed.Nodes.Beats;
+import dev.ordeal.environments.observed.Nodes.Link;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

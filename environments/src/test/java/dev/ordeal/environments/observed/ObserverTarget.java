@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.observed;
+package dev.ordeal.environments.observed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

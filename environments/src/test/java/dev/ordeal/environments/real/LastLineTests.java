@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

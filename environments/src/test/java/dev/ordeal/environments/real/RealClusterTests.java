@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
 import static dev.ordeal.nemesis.DiskFault.Kind.EIO;
 import static dev.ordeal.nemesis.DiskFault.Kind.FLIP;
@@ -10,7 +10,7 @@ import static dev.ordeal.nemesis.Evidence.Status.REFUSED;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.real.RealNode.State;
+import dev.ordeal.environments.real.RealNode.State;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.real;
+package dev.ordeal.environments.real;
 
-import dev.ordeal.harness.environment.FsyncTimes;
+import dev.ordeal.environments.FsyncTimes;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.util.List;

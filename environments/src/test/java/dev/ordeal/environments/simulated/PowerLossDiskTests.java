@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

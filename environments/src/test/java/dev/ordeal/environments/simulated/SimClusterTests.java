@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.ImpairmentEvidence;
-import dev.ordeal.harness.environment.machine.LinkProbe;
+import dev.ordeal.environments.ImpairmentEvidence;
+import dev.ordeal.environments.simulated.machine.LinkProbe;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Evidence;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.stack;
+package dev.ordeal.environments.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,24 +20,25 @@ class AnswersTests {
 
   @Test
   void names_the_node_that_answered_the_same_message_differently() {
-    assertThat(Answers.different(FIRST, changed("0.2 s: n1 wrote {6}")))
+    assertThat(DifferentAnswers.different(FIRST, changed("0.2 s: n1 wrote {6}")))
         .hasValue(
             "n1 answered the same message differently. After '{1}' it wrote '{4}', but '{6}' in a"
                 + " second run");
-    assertThat(Answers.different(FIRST, changed("0.3 s: n1 wrote {4}")))
+    assertThat(DifferentAnswers.different(FIRST, changed("0.3 s: n1 wrote {4}")))
         .hasValue(
             "n1 answered the same message at another time. After '{1}' it wrote '{4}' at 0.2 s, but"
                 + " at 0.3 s in a second run");
-    assertThat(Answers.different(FIRST, changed("0.3 s: n2 wrote {5}")))
+    assertThat(DifferentAnswers.different(FIRST, changed("0.3 s: n2 wrote {5}")))
         .hasValueSatisfying(words -> assertThat(words).endsWith("but nothing in a second run"));
-    assertThat(Answers.different(changed("0.3 s: n2 ended"), FIRST))
+    assertThat(DifferentAnswers.different(changed("0.3 s: n2 ended"), FIRST))
         .hasValueSatisfying(words -> assertThat(words).contains("After '{1}' it wrote nothing"));
   }
 
   @Test
   void says_nothing_where_no_node_wrote() {
-    assertThat(Answers.different(FIRST, FIRST)).isEmpty();
-    assertThat(Answers.different(FIRST.subList(0, 2), changed("0.3 s: n2 ended"))).isEmpty();
-    assertThat(Answers.different(List.of("0.1 s: n1 wrote {1}"), List.of())).isEmpty();
+    assertThat(DifferentAnswers.different(FIRST, FIRST)).isEmpty();
+    assertThat(DifferentAnswers.different(FIRST.subList(0, 2), changed("0.3 s: n2 ended")))
+        .isEmpty();
+    assertThat(DifferentAnswers.different(List.of("0.1 s: n1 wrote {1}"), List.of())).isEmpty();
   }
 }

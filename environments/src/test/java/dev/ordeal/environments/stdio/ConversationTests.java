@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.ordeal.harness.environment.SentMessage;
+import dev.ordeal.environments.SentMessage;
 import dev.ordeal.harness.target.MessageProgram;
 import java.util.List;
 import java.util.Map;

@@ -2,14 +2,14 @@ package dev.ordeal.harness.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.compose.ComposeSnapshot;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.image.ImageCache;
-import dev.ordeal.harness.environment.image.SavedArchives;
-import dev.ordeal.harness.environment.image.TestTar;
-import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.environments.compose.ComposeSnapshot;
+import dev.ordeal.environments.compose.ComposeTarget;
+import dev.ordeal.environments.simulated.image.ImageCache;
+import dev.ordeal.environments.simulated.image.SavedArchives;
+import dev.ordeal.environments.simulated.image.TestTar;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.targetapi.file.TargetFile;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -69,7 +69,7 @@ class TargetAbilitiesTests {
     List<Class<? extends Target>> abilities = new ArrayList<>();
     try (DirectoryStream<Path> sources =
         Files.newDirectoryStream(
-            Path.of("src/main/java/dev/ordeal/harness/target"), "[A-Z]*.java")) {
+            Path.of("../target-api/src/main/java/dev/ordeal/harness/target"), "[A-Z]*.java")) {
       for (Path source : sources) {
         String name = source.getFileName().toString().replace(".java", "");
         Class<?> type = Class.forName(Target.class.getPackageName() + "." + name);

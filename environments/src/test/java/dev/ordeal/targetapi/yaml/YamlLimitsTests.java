@@ -1,9 +1,9 @@
-package dev.ordeal.harness.file;
+package dev.ordeal.targetapi.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.docker.compose.ComposeFiles;
+import dev.ordeal.environments.docker.compose.ComposeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

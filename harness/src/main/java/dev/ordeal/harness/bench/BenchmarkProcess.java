@@ -1,7 +1,7 @@
 package dev.ordeal.harness.bench;
 
-import dev.ordeal.harness.environment.ShutdownHook;
-import dev.ordeal.harness.installed.ProcessTree;
+import dev.ordeal.environments.ShutdownHook;
+import dev.ordeal.targetapi.installed.ProcessTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.bench;
 
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.search.Recheck;
+import dev.ordeal.search.Recheck;
 
 /**
  * Decides whether a version fixes the failure of a scenario. A scenario may fail with only some

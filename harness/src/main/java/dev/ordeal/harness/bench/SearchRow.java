@@ -1,20 +1,20 @@
 package dev.ordeal.harness.bench;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.LivenessFailure;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.phases.LivenessFailure;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.search.explorer.ExplorationSpace;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.SetWorkload;
 import dev.ordeal.workload.WorkloadPlan;

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.Version;
 import dev.ordeal.harness.bench.BenchmarkProcess;
 import dev.ordeal.harness.bench.BenchmarkRun;
 import dev.ordeal.harness.bench.BenchmarkStore;
@@ -8,6 +7,7 @@ import dev.ordeal.harness.bench.Machine;
 import dev.ordeal.harness.bench.Trend;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
+import dev.ordeal.targetapi.installed.Version;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;

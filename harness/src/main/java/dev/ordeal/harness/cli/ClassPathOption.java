@@ -1,7 +1,7 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.registry.UserClassPath;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Leftover;
+import dev.ordeal.environments.simulated.image.ImageCache;
+import dev.ordeal.environments.simulated.image.ImageVolume;
 import dev.ordeal.harness.Environments;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.environment.image.ImageCache;
-import dev.ordeal.harness.environment.image.ImageVolume;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

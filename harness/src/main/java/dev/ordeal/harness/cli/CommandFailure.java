@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.environment.worker.UnsupportedMachineException;
+import dev.ordeal.environments.simulated.worker.UnsupportedMachineException;
 import java.util.Objects;
 import java.util.stream.Stream;
 

@@ -2,9 +2,9 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.search.CoverageReport;
-import dev.ordeal.harness.search.LineCoverage;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.search.CoverageReport;
+import dev.ordeal.search.LineCoverage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

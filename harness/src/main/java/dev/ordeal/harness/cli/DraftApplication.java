@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.stack.Stack;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

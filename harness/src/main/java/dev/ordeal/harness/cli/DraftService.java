@@ -1,9 +1,9 @@
 package dev.ordeal.harness.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.ComposeValues;
-import dev.ordeal.harness.stack.PortMapping;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.ComposeValues;
+import dev.ordeal.environments.stack.PortMapping;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

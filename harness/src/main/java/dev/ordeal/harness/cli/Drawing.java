@@ -1,7 +1,7 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.page.HistoryReport;
+import dev.ordeal.targetapi.shell.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.environment.docker.compose.ComposeFiles;
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.search.SpaceOptions;
+import dev.ordeal.environments.docker.compose.ComposeFiles;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.search.SpaceOptions;
+import dev.ordeal.search.explorer.ExplorationSpace;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.cli.RecoveryText.Kind;
-import dev.ordeal.harness.explore.CoveragePlan;
-import dev.ordeal.harness.explore.ExplorationProgress;
-import dev.ordeal.harness.explore.Heartbeat;
-import dev.ordeal.harness.recovery.table.TableProgress;
+import dev.ordeal.recovery.table.TableProgress;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.search.explorer.CoveragePlan;
+import dev.ordeal.search.explorer.ExplorationProgress;
+import dev.ordeal.search.explorer.Heartbeat;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.explore.BugMatrix;
-import dev.ordeal.harness.explore.ExplorationProgress;
-import dev.ordeal.harness.explore.FailureStore;
-import dev.ordeal.harness.explore.Finding;
-import dev.ordeal.harness.explore.ScenarioResult;
-import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.nemesis.TimedSchedule;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.Shrinker;
+import dev.ordeal.search.explorer.BugMatrix;
+import dev.ordeal.search.explorer.ExplorationProgress;
+import dev.ordeal.search.explorer.FailureStore;
+import dev.ordeal.search.explorer.Finding;
+import dev.ordeal.search.explorer.ScenarioResult;
+import dev.ordeal.search.explorer.SeedPath;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

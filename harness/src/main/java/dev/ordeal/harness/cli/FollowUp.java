@@ -1,17 +1,17 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.compose.ComposeTarget;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.confirm.Confirming;
-import dev.ordeal.harness.confirm.VersionRange;
-import dev.ordeal.harness.confirm.VersionSweep;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.report.confirmed.Versions;
 import dev.ordeal.report.page.HtmlReport;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.search.confirm.Confirming;
+import dev.ordeal.search.confirm.VersionRange;
+import dev.ordeal.search.confirm.VersionSweep;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.compose.ResolvedCompose;
+import dev.ordeal.environments.stack.Stack;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.compose.ResolvedCompose;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.stack.Stack;
-import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.file.TargetFile;
+import dev.ordeal.targetapi.shell.Shell;
 import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
 import java.io.PrintWriter;

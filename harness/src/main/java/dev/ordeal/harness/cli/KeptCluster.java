@@ -1,7 +1,7 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.environments.Threads;
 import dev.ordeal.harness.OnViolation;
-import dev.ordeal.harness.environment.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.explore.Heartbeat;
-import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.nightly.MergedNight;
 import dev.ordeal.harness.nightly.NightFile;
 import dev.ordeal.harness.nightly.NightPlan;
@@ -13,11 +11,13 @@ import dev.ordeal.harness.nightly.SearchOutcome;
 import dev.ordeal.harness.nightly.Shard;
 import dev.ordeal.harness.nightly.ShardVariables;
 import dev.ordeal.harness.nightly.TrialOutcome;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.registry.UserClassPath;
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.Quantities;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.registry.UserClassPath;
+import dev.ordeal.search.explorer.Heartbeat;
+import dev.ordeal.targetapi.shell.Shell;
+import dev.ordeal.targetapi.yaml.FileException;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
 
-import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.targetapi.shell.Shell;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.Version;
+import dev.ordeal.targetapi.installed.Version;
 import picocli.CommandLine.IVersionProvider;
 
 /** Tells picocli which version this is. */

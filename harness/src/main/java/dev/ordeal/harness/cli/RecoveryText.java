@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.recovery.table.TableProgress;
+import dev.ordeal.recovery.table.TableProgress;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;

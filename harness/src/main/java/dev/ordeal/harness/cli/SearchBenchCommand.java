@@ -5,7 +5,7 @@ import dev.ordeal.harness.bench.Machine;
 import dev.ordeal.harness.bench.SearchLimits;
 import dev.ordeal.harness.bench.SearchResult;
 import dev.ordeal.harness.bench.SearchRow;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,12 +1,7 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.explore.Coverage;
-import dev.ordeal.harness.explore.CoveragePlan;
-import dev.ordeal.harness.explore.Explorer;
-import dev.ordeal.harness.search.ClusterSearch;
+import dev.ordeal.environments.RealStack;
 import dev.ordeal.report.search.CallTable;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.OverlapTable;
@@ -14,6 +9,11 @@ import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.report.search.Tried;
+import dev.ordeal.runner.phases.Doubt;
+import dev.ordeal.search.ClusterSearch;
+import dev.ordeal.search.explorer.Coverage;
+import dev.ordeal.search.explorer.CoveragePlan;
+import dev.ordeal.search.explorer.Explorer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

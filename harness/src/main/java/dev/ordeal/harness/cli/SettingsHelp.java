@@ -1,10 +1,10 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.drive.commands.CommandWorkload;
-import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.environments.Liveness;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.StackSettings;
 import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.runner.owntests.CommandWorkload;
 import dev.ordeal.workload.settings.Setting;
 import java.util.List;
 import java.util.Locale;

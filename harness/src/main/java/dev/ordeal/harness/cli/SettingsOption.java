@@ -1,7 +1,7 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.search.explorer.ExplorationSpace;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Option;

@@ -1,10 +1,10 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.stack.Stack;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.text.Resources;
+import dev.ordeal.targetapi.shell.Shell;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.installed.CommandResult;
+import dev.ordeal.targetapi.installed.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
 import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
-import dev.ordeal.harness.plan.TrialOption;
-import dev.ordeal.harness.plan.TrialOptions;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.runner.plan.TrialOption;
+import dev.ordeal.runner.plan.TrialOptions;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.shell.Shell;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.ArrayList;
 import java.util.Comparator;

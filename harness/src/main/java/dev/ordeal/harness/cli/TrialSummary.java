@@ -2,16 +2,16 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.VerdictJson;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.FailureMessage;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.runner.cells.RecoveryResult;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

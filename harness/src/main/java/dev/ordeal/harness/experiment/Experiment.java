@@ -6,16 +6,16 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.drive.MissedAims;
-import dev.ordeal.harness.plan.TrialDetails;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.OkLatency;
 import dev.ordeal.report.RecordedHistory;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.phases.MissedAims;
+import dev.ordeal.runner.plan.TrialDetails;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -58,7 +58,7 @@ public final class Experiment {
   /**
    * Runs an experiment in the calling thread.
    *
-   * @throws dev.ordeal.harness.file.FileException if its trial is not possible, with the position
+   * @throws dev.ordeal.targetapi.yaml.FileException if its trial is not possible, with the position
    *     in the file
    * @throws TrialException if it is interrupted, or no machine can run its trial
    * @throws IOException if its page cannot be written

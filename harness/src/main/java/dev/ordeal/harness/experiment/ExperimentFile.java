@@ -1,14 +1,14 @@
 package dev.ordeal.harness.experiment;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.file.Yaml;
-import dev.ordeal.harness.plan.FileTrial;
-import dev.ordeal.harness.plan.TrialDetails;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunStore;
+import dev.ordeal.runner.plan.FileTrial;
+import dev.ordeal.runner.plan.TrialDetails;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
+import dev.ordeal.targetapi.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,7 +72,7 @@ public record ExperimentFile(
   /**
    * Reads a file.
    *
-   * @throws dev.ordeal.harness.file.FileException with the position and the problem in one line
+   * @throws dev.ordeal.targetapi.yaml.FileException with the position and the problem in one line
    */
   public static ExperimentFile read(Path file) {
     return of(Yaml.read(file));
@@ -207,7 +207,7 @@ public record ExperimentFile(
   /**
    * Returns the plan of the trials, with any seed.
    *
-   * @throws dev.ordeal.harness.file.FileException if such a trial is not possible, with the
+   * @throws dev.ordeal.targetapi.yaml.FileException if such a trial is not possible, with the
    *     position
    */
   TrialPlan plan(Registry registry, Path store) {

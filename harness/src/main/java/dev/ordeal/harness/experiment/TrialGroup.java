@@ -1,14 +1,14 @@
 package dev.ordeal.harness.experiment;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.plan.FileTrial;
-import dev.ordeal.harness.plan.NemesisText;
-import dev.ordeal.harness.plan.TrialDetails;
-import dev.ordeal.harness.plan.TrialOptions;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.nemesis.TimedFault;
+import dev.ordeal.runner.plan.FileTrial;
+import dev.ordeal.runner.plan.NemesisText;
+import dev.ordeal.runner.plan.TrialDetails;
+import dev.ordeal.runner.plan.TrialOptions;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ record TrialGroup(FileTrial trial, List<ScheduledFault> schedule) {
   /**
    * Returns the plan of the trials, with any seed.
    *
-   * @throws dev.ordeal.harness.file.FileException if such a trial is not possible, with the
+   * @throws dev.ordeal.targetapi.yaml.FileException if such a trial is not possible, with the
    *     position
    */
   TrialPlan plan(Registry registry, Path store, String name) {

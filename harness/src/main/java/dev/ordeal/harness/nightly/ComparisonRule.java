@@ -1,7 +1,7 @@
 package dev.ordeal.harness.nightly;
 
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import java.util.List;
 
 /**

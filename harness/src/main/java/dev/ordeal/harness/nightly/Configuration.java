@@ -1,9 +1,9 @@
 package dev.ordeal.harness.nightly;
 
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.file.FileException;
-import dev.ordeal.harness.plan.TrialCommand;
+import dev.ordeal.runner.plan.TrialCommand;
+import dev.ordeal.targetapi.yaml.FileException;
 
 /**
  * A combination of the matrix: a trial without its seed.

@@ -1,11 +1,11 @@
 package dev.ordeal.harness.nightly;
 
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.runner.registry.Registry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

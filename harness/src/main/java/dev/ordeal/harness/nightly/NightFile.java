@@ -1,13 +1,13 @@
 package dev.ordeal.harness.nightly;
 
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.FileException;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.file.Yaml;
-import dev.ordeal.harness.plan.TrialDetails;
-import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunStore;
+import dev.ordeal.runner.plan.TrialDetails;
+import dev.ordeal.runner.plan.TrialOptions;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.FileException;
+import dev.ordeal.targetapi.yaml.Value;
+import dev.ordeal.targetapi.yaml.Yaml;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

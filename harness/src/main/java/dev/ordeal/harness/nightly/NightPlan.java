@@ -1,12 +1,12 @@
 package dev.ordeal.harness.nightly;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.plan.FileTrial;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.plan.FileTrial;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.yaml.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +43,7 @@ public record NightPlan(NightFile file, long seed, Shard shard, List<NightTrial>
    * Plans a nightly run.
    *
    * @param regressions the trials that failed in earlier runs
-   * @throws dev.ordeal.harness.file.FileException if a trial of the matrix is not possible
+   * @throws dev.ordeal.targetapi.yaml.FileException if a trial of the matrix is not possible
    */
   public static NightPlan of(
       NightFile file,

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.nightly;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.FailureMessage;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.secret.Secrets;
 import java.nio.file.Path;

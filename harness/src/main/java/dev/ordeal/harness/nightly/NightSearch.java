@@ -1,14 +1,14 @@
 package dev.ordeal.harness.nightly;
 
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.FileException;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.search.SearchPlan;
-import dev.ordeal.harness.search.SpaceOptions;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.search.SearchPlan;
+import dev.ordeal.search.SpaceOptions;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.FileException;
+import dev.ordeal.targetapi.yaml.Value;
 import dev.ordeal.workload.settings.Durations;
 import java.nio.file.Path;
 import java.time.Duration;

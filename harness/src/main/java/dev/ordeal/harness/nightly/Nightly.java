@@ -1,12 +1,12 @@
 package dev.ordeal.harness.nightly;
 
+import dev.ordeal.environments.ShutdownHook;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.environment.ShutdownHook;
-import dev.ordeal.harness.file.FileException;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.yaml.FileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,8 +114,8 @@ public final class Nightly {
   /**
    * Plans a nightly run without running it.
    *
-   * @throws dev.ordeal.harness.file.FileException if a trial is not possible, with its position in
-   *     the file
+   * @throws dev.ordeal.targetapi.yaml.FileException if a trial is not possible, with its position
+   *     in the file
    */
   public static NightPlan plan(NightFile file, Registry registry, Options options) {
     return plan(file, registry, options, regressions(file, registry, options).read());
@@ -134,8 +134,8 @@ public final class Nightly {
   /**
    * Executes a nightly run in the calling thread.
    *
-   * @throws dev.ordeal.harness.file.FileException as {@link #plan}, and if no machine can simulate
-   *     a target
+   * @throws dev.ordeal.targetapi.yaml.FileException as {@link #plan}, and if no machine can
+   *     simulate a target
    * @throws IOException if the pages or the regressions cannot be written, or an earlier night is
    *     of a later version
    */

@@ -1,18 +1,18 @@
 package dev.ordeal.harness.nightly;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.FileException;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.file.Yaml;
-import dev.ordeal.harness.plan.FileTrial;
-import dev.ordeal.harness.plan.TrialDetails;
-import dev.ordeal.harness.plan.TrialOptions;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.version.StoredFormat;
+import dev.ordeal.runner.plan.FileTrial;
+import dev.ordeal.runner.plan.TrialDetails;
+import dev.ordeal.runner.plan.TrialOptions;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.file.TargetFile;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.FileException;
+import dev.ordeal.targetapi.yaml.Value;
+import dev.ordeal.targetapi.yaml.Yaml;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

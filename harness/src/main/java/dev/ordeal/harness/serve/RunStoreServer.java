@@ -1,7 +1,7 @@
 package dev.ordeal.harness.serve;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.ordeal.harness.environment.Threads;
+import dev.ordeal.environments.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

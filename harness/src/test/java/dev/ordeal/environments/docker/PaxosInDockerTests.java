@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.DockerClient;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.NodeFiles;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.docker.cluster.Labels;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.NodeFiles;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.docker.cluster.Labels;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;

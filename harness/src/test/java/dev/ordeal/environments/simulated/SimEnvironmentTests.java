@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.sim;
+package dev.ordeal.environments.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.jvm.InterleavingKind;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.simulated.jvm.InterleavingKind;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import java.util.List;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.stdio;
+package dev.ordeal.environments.stdio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.target.stdio.StdioTarget;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.stdio.StdioTarget;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.ordeal.harness.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.target.FixedBug.Symptom;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Failure;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

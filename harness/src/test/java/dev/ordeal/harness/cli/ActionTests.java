@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
@@ -262,7 +262,8 @@ class ActionTests {
   void ordeal_gets_the_jdk_of_the_action_and_hands_on_the_variables_of_the_job() throws Exception {
     Files.writeString(directory.resolve("ordeal"), Files.readString(LAUNCHER));
     Files.createFile(directory.resolve("pom.xml"));
-    program("bin/mvn", "echo $JAVA_HOME >built-with; mkdir -p harness/target targets/target");
+    program(
+        "bin/mvn", "echo $JAVA_HOME >built-with; mkdir -p harness/target bundles/targets/target");
     program("jdk/bin/java", "echo 'openjdk version \"25\"'; [ \"$1\" = -version ] || env -0 >seen");
     // Any word of the two scripts may be the name of one of their variables.
     Map<String, String> ofJob = new HashMap<>();

@@ -3,8 +3,8 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
-import dev.ordeal.harness.environment.jvm.CertificateFilesTests;
+import dev.ordeal.environments.docker.compose.TestEngine;
+import dev.ordeal.environments.simulated.jvm.CertificateFilesTests;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;

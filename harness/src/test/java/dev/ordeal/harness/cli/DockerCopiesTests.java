@@ -3,7 +3,7 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.ServerSocket;

@@ -2,8 +2,8 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.local.LocalEnvironment;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
 import java.io.IOException;

@@ -2,14 +2,14 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.explore.Explorer;
-import dev.ordeal.harness.explore.FailureStore;
-import dev.ordeal.harness.explore.Finding;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.Shrinker;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.search.explorer.Explorer;
+import dev.ordeal.search.explorer.FailureStore;
+import dev.ordeal.search.explorer.Finding;
 import dev.ordeal.workload.RegisterWorkload;
 import java.io.PrintWriter;
 import java.io.StringWriter;

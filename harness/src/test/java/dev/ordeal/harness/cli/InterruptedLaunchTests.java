@@ -3,7 +3,7 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class InterruptedLaunchTests {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "test --target=../support/compatibility/release/target-http.yml",
+        "test --target=src/test/resources/releases/e7f31f73/files/target-http.yml",
         "explore --on=docker --threads=1"
       })
   void nothing_is_left_of_a_stack_that_compose_still_waits_for(String words, @TempDir Path folder)

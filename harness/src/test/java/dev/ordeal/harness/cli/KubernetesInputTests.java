@@ -6,9 +6,9 @@ import static dev.ordeal.harness.cli.PlantedChart.shell;
 import static dev.ordeal.harness.cli.PlantedFront.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.environments.HarnessId;
 import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.targetapi.installed.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.experiment.ExperimentFile;
 import dev.ordeal.harness.experiment.PastExperiment;
-import dev.ordeal.harness.explore.SeedFile;
 import dev.ordeal.harness.nightly.PastNight;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunSummary;
 import dev.ordeal.report.page.HtmlReport;
+import dev.ordeal.search.explorer.SeedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -278,7 +278,11 @@ class OrdealTests {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            "dev.ordeal.check", "dev.ordeal.model..", "dev.ordeal.report..", "dev.ordeal.harness..")
+            "dev.ordeal.check",
+            "dev.ordeal.model..",
+            "dev.ordeal.report..",
+            "dev.ordeal.harness..",
+            "dev.ordeal.runner..")
         .check(
             new com.tngtech.archunit.core.importer.ClassFileImporter()
                 .withImportOption(

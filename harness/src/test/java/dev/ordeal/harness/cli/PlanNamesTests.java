@@ -4,7 +4,7 @@ import static dev.ordeal.harness.cli.PlantedFront.assertEnds;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.report.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.recovery.table.TableProgress;
+import dev.ordeal.recovery.table.TableProgress;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;

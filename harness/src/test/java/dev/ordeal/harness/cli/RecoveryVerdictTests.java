@@ -2,7 +2,7 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;
@@ -105,7 +105,8 @@ class RecoveryVerdictTests {
   @Test
   void a_crash_is_quoted_by_its_exception_and_matches_a_scenario_that_quotes_another_line()
       throws IOException {
-    Path printed = Path.of("../trial/src/test/resources/tracebacks/gunicorn-boot.txt").toRealPath();
+    Path printed =
+        Path.of("../environments/src/test/resources/tracebacks/gunicorn-boot.txt").toRealPath();
     String worker =
         "worker: {image: 'debian:bookworm-slim', volumes: ['%s:/printed:ro'], command: [sh, -c, 'mkdir /once && exec sleep 9999; cat /printed; exit 3']}"
             .formatted(printed);

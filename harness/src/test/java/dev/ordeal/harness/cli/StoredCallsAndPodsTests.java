@@ -3,7 +3,7 @@ package dev.ordeal.harness.cli;
 import static dev.ordeal.harness.cli.PlantedFront.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;

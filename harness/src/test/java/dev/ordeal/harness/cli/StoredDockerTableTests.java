@@ -3,11 +3,11 @@ package dev.ordeal.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Budget;
-import dev.ordeal.harness.drive.commands.CommandChecker;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.runner.owntests.CommandChecker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

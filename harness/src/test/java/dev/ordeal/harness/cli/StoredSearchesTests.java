@@ -3,13 +3,13 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.explore.SeedFile;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.nightly.PastNight;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.scenario.ScenarioReader;
-import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.ScenarioReader;
+import dev.ordeal.runner.scenario.ScenarioText;
+import dev.ordeal.search.explorer.SeedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

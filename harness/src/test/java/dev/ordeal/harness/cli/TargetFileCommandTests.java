@@ -3,13 +3,13 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.Environments;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.plan.TrialJson;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.search.ScenarioFile;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.runner.plan.TrialJson;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.search.ScenarioFile;
 import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;

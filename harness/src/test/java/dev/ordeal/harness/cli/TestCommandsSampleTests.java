@@ -2,13 +2,13 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
-import dev.ordeal.harness.explore.ExplorationProgress;
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.explore.Explorer;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.search.SpaceOptions;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.search.SpaceOptions;
+import dev.ordeal.search.explorer.ExplorationProgress;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.search.explorer.Explorer;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.settings.Durations;

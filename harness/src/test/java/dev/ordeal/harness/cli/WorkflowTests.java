@@ -2,8 +2,8 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.targetapi.yaml.Value;
+import dev.ordeal.targetapi.yaml.Yaml;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

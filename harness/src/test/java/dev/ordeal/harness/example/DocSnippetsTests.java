@@ -31,7 +31,8 @@ class DocSnippetsTests {
     Map<String, List<String>> code =
         Map.of(
             "java",
-            texts(".java", "samples", "harness/src/test", "systems/src", "targets/src"),
+            texts(
+                ".java", "samples", "harness/src/test", "systems/src", "support/system-tests/src"),
             "xml",
             texts("pom.xml", "samples"));
     Map<String, String> missing = new TreeMap<>();

@@ -3,13 +3,13 @@ package dev.ordeal.harness.example;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.environments.Environment;
 import dev.ordeal.harness.target.Server;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Skew;
+import dev.ordeal.runner.registry.Registry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.world.run.TestMethod;
-import dev.ordeal.harness.world.run.TestSearch;
+import dev.ordeal.junit.world.TestMethod;
+import dev.ordeal.junit.world.TestSearch;
+import dev.ordeal.runner.TrialSimulator;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.ordeal.harness.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.docker.cluster.ImageFetcher;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
-import dev.ordeal.harness.environment.jvm.CertificateFilesTests;
+import dev.ordeal.environments.docker.cluster.ImageFetcher;
+import dev.ordeal.environments.docker.compose.TestEngine;
+import dev.ordeal.environments.simulated.jvm.CertificateFilesTests;
 import dev.ordeal.harness.target.ClassPath;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

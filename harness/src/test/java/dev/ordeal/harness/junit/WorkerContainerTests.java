@@ -3,12 +3,12 @@ package dev.ordeal.harness.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
-import dev.ordeal.harness.installed.CommandResult;
-import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.runner.scenario.ScenarioText;
 import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.targetapi.installed.CommandResult;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,10 +3,10 @@ package dev.ordeal.harness.nightly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.file.FileException;
-import dev.ordeal.harness.file.SchemaCase;
-import dev.ordeal.harness.file.Yaml;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.yaml.FileException;
+import dev.ordeal.targetapi.yaml.SchemaCase;
+import dev.ordeal.targetapi.yaml.Yaml;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.ordeal.harness.nightly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.file.Yaml;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.yaml.Yaml;
 import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.util.ArrayList;

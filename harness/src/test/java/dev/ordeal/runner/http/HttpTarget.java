@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner.http;
+package dev.ordeal.runner.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;

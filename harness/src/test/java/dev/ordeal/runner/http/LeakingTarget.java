@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner.http;
+package dev.ordeal.runner.http;
 
 import java.io.IOException;
 import java.nio.file.Files;

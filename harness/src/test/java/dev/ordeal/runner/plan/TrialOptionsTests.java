@@ -1,4 +1,4 @@
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.file.Yaml;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.yaml.Yaml;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.WorkloadPlan;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.report.Availability;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.runner.registry.Registry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.registry.Registry;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;

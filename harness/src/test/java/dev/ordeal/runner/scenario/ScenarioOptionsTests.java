@@ -1,13 +1,13 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.plan.TrialOption;
-import dev.ordeal.harness.plan.TrialOptions;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.runner.plan.TrialOption;
+import dev.ordeal.runner.plan.TrialOptions;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.workload.Workloads;
 import java.time.Duration;
 import java.util.List;

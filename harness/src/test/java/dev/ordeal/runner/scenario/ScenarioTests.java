@@ -1,19 +1,19 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Heal;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.registry.Registry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,22 +1,22 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.environments.simulated.jvm.InterleavingKind;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.InterleavingKind;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.Client;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

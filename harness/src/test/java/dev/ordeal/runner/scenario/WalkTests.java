@@ -1,24 +1,24 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialLifecycle;
-import dev.ordeal.harness.runner.TrialScript;
-import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
-import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.FaultAvailability;
 import dev.ordeal.report.FaultWindow;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialLifecycle;
+import dev.ordeal.runner.TrialScript;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.walk.EventKind;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.testing.Rounds;
 import dev.ordeal.workload.WorkloadPlan;

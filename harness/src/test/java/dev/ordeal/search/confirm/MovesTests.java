@@ -1,14 +1,14 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.runner.SimulatedState;
-import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.SimulatedState;
+import dev.ordeal.runner.SimulatedState.TimedEvent;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.HashMap;

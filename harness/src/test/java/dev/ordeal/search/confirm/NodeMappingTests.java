@@ -1,13 +1,13 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.drive.Victims;
-import dev.ordeal.harness.scenario.NodeMapping;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.phases.Victims;
+import dev.ordeal.runner.scenario.NodeMapping;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

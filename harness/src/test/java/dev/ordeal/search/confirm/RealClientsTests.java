@@ -1,11 +1,11 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.scenario.NodeMapping;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
+import dev.ordeal.runner.scenario.NodeMapping;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

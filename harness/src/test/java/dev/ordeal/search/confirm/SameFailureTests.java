@@ -1,13 +1,13 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
-import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
+import dev.ordeal.runner.scenario.Failure;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

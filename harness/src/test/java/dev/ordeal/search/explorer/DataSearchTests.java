@@ -1,21 +1,21 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.FittingWorkloads;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioNeeds;
-import dev.ordeal.harness.scenario.ScenarioReader;
-import dev.ordeal.harness.scenario.ScenarioText;
-import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.scenario.Shrinker;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.FittingWorkloads;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioNeeds;
+import dev.ordeal.runner.scenario.ScenarioReader;
+import dev.ordeal.runner.scenario.ScenarioText;
+import dev.ordeal.runner.scenario.ScenarioTrial;
+import dev.ordeal.runner.scenario.Shrinker;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.RegisterWorkload;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.SingleServer;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.workload.RegisterWorkload;
 import java.util.List;
 import java.util.SplittableRandom;

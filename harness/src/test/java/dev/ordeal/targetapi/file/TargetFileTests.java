@@ -1,20 +1,20 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.file.FileException;
-import dev.ordeal.harness.file.SchemaCase;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.file.Yaml;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.search.explorer.ExplorationSpace;
+import dev.ordeal.targetapi.yaml.FileException;
+import dev.ordeal.targetapi.yaml.SchemaCase;
+import dev.ordeal.targetapi.yaml.Value;
+import dev.ordeal.targetapi.yaml.Yaml;
 import dev.ordeal.workload.RegisterWorkload;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,21 +1,21 @@
-package dev.ordeal.harness.file;
+package dev.ordeal.targetapi.yaml;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.experiment.ExperimentFile;
 import dev.ordeal.harness.nightly.NightFile;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.scenario.ScenarioException;
-import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.history.Histories;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.ReadOptions;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextException;
 import dev.ordeal.history.text.TextFile;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.ScenarioException;
+import dev.ordeal.runner.scenario.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,12 +83,12 @@ class FuzzTests {
 
   @Test
   void nights() throws IOException {
-    fuzz(samples("release-3eb57d82", ".*night.*\\.yml"), NightFile::read);
+    fuzz(samples("releases/3eb57d82/files", ".*night.*\\.yml"), NightFile::read);
   }
 
   @Test
   void experiments() throws IOException {
-    fuzz(samples("release-3eb57d82", ".*experiment\\.yml"), ExperimentFile::read);
+    fuzz(samples("releases/3eb57d82/files", ".*experiment\\.yml"), ExperimentFile::read);
   }
 
   @Test

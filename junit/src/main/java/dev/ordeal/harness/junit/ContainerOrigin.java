@@ -1,8 +1,8 @@
 package dev.ordeal.harness.junit;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import dev.ordeal.harness.world.docker.EngineRequest;
-import dev.ordeal.harness.world.run.EngineConnection;
+import dev.ordeal.junit.docker.EngineRequest;
+import dev.ordeal.junit.world.EngineConnection;
 import org.testcontainers.core.CreateContainerCmdModifier;
 
 /**

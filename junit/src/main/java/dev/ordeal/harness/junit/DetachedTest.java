@@ -1,6 +1,6 @@
 package dev.ordeal.harness.junit;
 
-import dev.ordeal.harness.environment.docker.cluster.ImageFetcher;
+import dev.ordeal.environments.docker.cluster.ImageFetcher;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.junit;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;

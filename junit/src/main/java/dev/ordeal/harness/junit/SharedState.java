@@ -27,7 +27,7 @@ record SharedState(List<Class<?>> classes, Method body) {
   /** The types of constants. */
   private static final Pattern STATELESS =
       Pattern.compile(
-          "java\\.(lang\\.(String|Integer|Long|Double|Boolean|Class)|(time|math)\\..*)|.*\\.(Logger|Log|Pattern|UUID|URI|Charset|DockerImageName)|.*\\$Companion|dev\\.ordeal\\.harness\\.target\\..*");
+          "java\\.(lang\\.(String|Integer|Long|Double|Boolean|Class)|(time|math)\\..*)|.*\\.(Logger|Log|Pattern|UUID|URI|Charset|DockerImageName)|.*\\$Companion|dev\\.ordeal\\.(harness\\.target|targetapi)\\..*");
 
   /** Returns why the test cannot be simulated: it is one step of several. */
   Optional<String> refusal() {

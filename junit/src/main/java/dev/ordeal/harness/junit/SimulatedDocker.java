@@ -2,9 +2,9 @@ package dev.ordeal.harness.junit;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.transport.DockerHttpClient;
-import dev.ordeal.harness.environment.jvm.TestBed;
-import dev.ordeal.harness.world.docker.EngineRequest;
-import dev.ordeal.harness.world.run.EngineConnection;
+import dev.ordeal.environments.simulated.jvm.TestBed;
+import dev.ordeal.junit.docker.EngineRequest;
+import dev.ordeal.junit.world.EngineConnection;
 import dev.ordeal.simulator.ProgramClasses;
 import java.io.IOException;
 import java.io.InputStream;

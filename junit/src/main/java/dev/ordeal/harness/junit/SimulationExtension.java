@@ -1,7 +1,7 @@
 package dev.ordeal.harness.junit;
 
 import dev.ordeal.harness.world.World;
-import dev.ordeal.harness.world.run.TestMethod;
+import dev.ordeal.junit.world.TestMethod;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.function.Consumer;

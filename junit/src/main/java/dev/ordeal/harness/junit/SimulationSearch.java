@@ -1,15 +1,15 @@
 package dev.ordeal.harness.junit;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
+import dev.ordeal.environments.simulated.jvm.StartDate;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
-import dev.ordeal.harness.environment.jvm.StartDate;
-import dev.ordeal.harness.environment.worker.WorkerHost;
-import dev.ordeal.harness.explore.Heartbeat;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.world.run.TestMethod;
-import dev.ordeal.harness.world.run.TestSearch;
-import dev.ordeal.harness.world.run.TestSkipped;
+import dev.ordeal.junit.world.TestMethod;
+import dev.ordeal.junit.world.TestSearch;
+import dev.ordeal.junit.world.TestSkipped;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.search.explorer.Heartbeat;
 import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.ValueType;
 import java.lang.management.ManagementFactory;

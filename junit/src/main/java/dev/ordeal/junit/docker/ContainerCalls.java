@@ -1,9 +1,9 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.harness.environment.jvm.ContainerNode;
+import dev.ordeal.environments.simulated.image.ImageConfig;
+import dev.ordeal.environments.simulated.jvm.ContainerNode;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.linux.Execution;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
 import dev.ordeal.simulator.LinuxHost;
 import java.io.ByteArrayInputStream;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;

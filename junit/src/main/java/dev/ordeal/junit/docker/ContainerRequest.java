@@ -1,20 +1,20 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
-import static dev.ordeal.harness.environment.image.ImageConfig.text;
-import static dev.ordeal.harness.environment.image.ImageConfig.texts;
+import static dev.ordeal.environments.simulated.image.ImageConfig.text;
+import static dev.ordeal.environments.simulated.image.ImageConfig.texts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.container.ContainerDefinition;
-import dev.ordeal.harness.environment.container.ContainerSetting;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.container.MountSource;
-import dev.ordeal.harness.environment.container.SettingsCheck;
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.harness.stack.HealthOverride;
-import dev.ordeal.harness.stack.RestartPolicy;
+import dev.ordeal.environments.simulated.container.ContainerDefinition;
+import dev.ordeal.environments.simulated.container.ContainerSetting;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
+import dev.ordeal.environments.simulated.container.MountSource;
+import dev.ordeal.environments.simulated.container.SettingsCheck;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.image.ImageConfig;
+import dev.ordeal.environments.stack.HealthOverride;
+import dev.ordeal.environments.stack.RestartPolicy;
 import dev.ordeal.simulator.linux.ContainerOptions;
 import dev.ordeal.simulator.linux.Ulimit;
 import dev.ordeal.simulator.net.Attachment;

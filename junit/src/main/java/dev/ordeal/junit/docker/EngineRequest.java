@@ -1,4 +1,4 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.history.text.Json;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.container.ContainerSetting;
-import dev.ordeal.harness.environment.container.SettingsCheck;
+import dev.ordeal.environments.simulated.container.ContainerSetting;
+import dev.ordeal.environments.simulated.container.SettingsCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.docker.cluster.ImageFetcher;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.jvm.ContainerNode;
-import dev.ordeal.harness.environment.jvm.TestBed;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.ImageFetcher;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.jvm.ContainerNode;
+import dev.ordeal.environments.simulated.jvm.TestBed;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.Architecture;

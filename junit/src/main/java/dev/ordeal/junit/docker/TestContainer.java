@@ -1,11 +1,11 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.container.ContainerTarget;
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.jvm.ContainerNode;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
+import dev.ordeal.environments.simulated.container.ContainerTarget;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.jvm.ContainerNode;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;

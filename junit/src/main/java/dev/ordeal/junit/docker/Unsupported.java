@@ -1,4 +1,4 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
 /** Names something that Docker would do, and that the simulation cannot. */
 final class Unsupported extends Exception {

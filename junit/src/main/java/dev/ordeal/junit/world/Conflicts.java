@@ -1,4 +1,4 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
 import dev.ordeal.simulator.race.Conflict;
 import dev.ordeal.simulator.race.Place;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.world.docker.EngineRequest;
-import dev.ordeal.harness.world.docker.EngineResponse;
+import dev.ordeal.junit.docker.EngineRequest;
+import dev.ordeal.junit.docker.EngineResponse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

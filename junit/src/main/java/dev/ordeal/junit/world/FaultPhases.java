@@ -1,12 +1,12 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.drive.walk.ScheduledFaults;
-import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.runner.TestStage;
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.Trigger;
-import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.runner.Course;
+import dev.ordeal.runner.TestStage;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.Trigger;
+import dev.ordeal.runner.walk.WalkStep.Scheduled;
+import dev.ordeal.runner.walker.ScheduledFaults;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.HashSet;

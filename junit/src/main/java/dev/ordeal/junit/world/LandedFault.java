@@ -1,10 +1,10 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.drive.walk.ScheduledFaults;
-import dev.ordeal.harness.environment.jvm.TestBed;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.environments.simulated.jvm.TestBed;
 import dev.ordeal.nemesis.Capability;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkStep.Scheduled;
+import dev.ordeal.runner.walker.ScheduledFaults;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

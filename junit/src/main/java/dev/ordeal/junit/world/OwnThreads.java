@@ -1,6 +1,6 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.environment.jvm.TestBed;
+import dev.ordeal.environments.simulated.jvm.TestBed;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

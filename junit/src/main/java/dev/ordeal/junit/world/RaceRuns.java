@@ -1,13 +1,13 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.environments.simulated.jvm.Races;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.environment.jvm.Races;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.phases.Doubt;
+import dev.ordeal.runner.scenario.RunOutcome;
 import dev.ordeal.simulator.race.Conflict;
 import dev.ordeal.simulator.race.Place;
 import dev.ordeal.simulator.race.RaceReport;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
 import dev.ordeal.report.secret.Secrets;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.explore.ExplorationSpace;
-import dev.ordeal.harness.runner.TestStage;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.TestStage;
+import dev.ordeal.search.explorer.ExplorationSpace;
 import dev.ordeal.workload.Completion;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;

@@ -1,17 +1,17 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Unready;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.jvm.TestBed;
-import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.runner.TestStage;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Unready;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.jvm.TestBed;
 import dev.ordeal.harness.target.Role;
-import dev.ordeal.harness.walk.TimeText;
-import dev.ordeal.harness.world.docker.SimulatedEngine;
-import dev.ordeal.harness.world.docker.TestContainer;
 import dev.ordeal.history.Operation;
+import dev.ordeal.junit.docker.SimulatedEngine;
+import dev.ordeal.junit.docker.TestContainer;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.Course;
+import dev.ordeal.runner.TestStage;
+import dev.ordeal.runner.walk.TimeText;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.workload.Completion;

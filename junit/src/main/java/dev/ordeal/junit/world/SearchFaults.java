@@ -1,13 +1,13 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.drive.walk.ScheduledFaults;
-import dev.ordeal.harness.environment.jvm.TestBed;
-import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.runner.TestStage;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.Trigger;
-import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.environments.simulated.jvm.TestBed;
 import dev.ordeal.history.Operation;
+import dev.ordeal.runner.Course;
+import dev.ordeal.runner.TestStage;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.Trigger;
+import dev.ordeal.runner.walk.WalkStep.Scheduled;
+import dev.ordeal.runner.walker.ScheduledFaults;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.net.RequestLog;
 import dev.ordeal.workload.Completion;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.environment.jvm.TestBed;
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.Trigger;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.simulated.jvm.TestBed;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.Trigger;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.drive.walk.FaultInjector;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.world.Service;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walker.FaultInjector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.world.Service;

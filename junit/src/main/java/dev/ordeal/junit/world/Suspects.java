@@ -1,7 +1,7 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.Trigger;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

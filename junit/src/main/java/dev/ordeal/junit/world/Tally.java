@@ -1,12 +1,12 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.jvm.SdkAssertions;
-import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.environments.simulated.jvm.SdkAssertions;
 import dev.ordeal.history.Event;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.Trigger;
+import dev.ordeal.search.explorer.SeedPath;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Server;
+import dev.ordeal.runner.registry.UserClassPath;
 import dev.ordeal.simulator.hook.MockHooks;
 import java.io.File;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
 import java.util.List;
 

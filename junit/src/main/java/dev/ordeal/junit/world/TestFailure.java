@@ -1,5 +1,6 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
+import dev.ordeal.harness.target.OwnCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -23,15 +24,17 @@ record TestFailure(String kind, String message, List<String> stack, boolean isOf
 
   /** Frames that say nothing about the test. */
   private static final List<String> HIDDEN =
-      List.of(
-          "dev.ordeal.harness.",
-          "dev.ordeal.simulator.",
-          "org.junit.",
-          "jdk.internal.",
-          "java.lang.reflect.",
-          "java.util.stream.",
-          "java.util.Spliterators",
-          "java.lang.VirtualThread");
+      Stream.concat(
+              OwnCode.PACKAGES.stream(),
+              Stream.of(
+                  "dev.ordeal.simulator.",
+                  "org.junit.",
+                  "jdk.internal.",
+                  "java.lang.reflect.",
+                  "java.util.stream.",
+                  "java.util.Spliterators",
+                  "java.lang.VirtualThread"))
+          .toList();
 
   /** Two failures are alike if the same line of the test threw the same kind of exception. */
   static TestFailure of(Throwable thrown, TestMethod test) {

@@ -1,18 +1,18 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.environment.jvm.TestBed;
-import dev.ordeal.harness.walk.InjectionText;
-import dev.ordeal.harness.walk.StepReader;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.Trigger;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkStep.Scheduled;
-import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.environments.simulated.jvm.TestBed;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.walk.InjectionText;
+import dev.ordeal.runner.walk.StepReader;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.Trigger;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkStep.Scheduled;
+import dev.ordeal.runner.walk.WalkText;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.world.World;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.DeferredInitialisers;
+import dev.ordeal.targetapi.shell.Shell;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.history.EventType;
+import dev.ordeal.runner.SimulatedTrial;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

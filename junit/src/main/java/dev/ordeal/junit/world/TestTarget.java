@@ -1,23 +1,24 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
+import dev.ordeal.environments.simulated.jvm.StartDate;
+import dev.ordeal.environments.simulated.jvm.TestBed;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
-import dev.ordeal.harness.environment.jvm.StartDate;
-import dev.ordeal.harness.environment.jvm.TestBed;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.runner.SelfDriven;
-import dev.ordeal.harness.runner.TestStage;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.OwnCode;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.History;
 import dev.ordeal.nemesis.NemesisPlan;
+import dev.ordeal.runner.Course;
+import dev.ordeal.runner.SelfDriven;
+import dev.ordeal.runner.TestStage;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkText;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -204,12 +205,12 @@ record TestTarget(
     ClassPath given = ClassPath.of(classPath.stream().map(Path::of).toArray(Path[]::new));
     return given.files().stream().anyMatch(TestTarget::isOwnJar)
         ? given.files()
-        : given.withClassesOf(TestTarget.class).files();
+        : OwnCode.withLibrary(given).files();
   }
 
   /** Several releases have the same version number, so this class is compared instead. */
   private static boolean isOwnJar(Path file) {
-    if (!String.valueOf(file.getFileName()).startsWith("trial-")) {
+    if (!String.valueOf(file.getFileName()).startsWith("junit-")) {
       return false;
     }
     String name = TestTarget.class.getName().replace('.', '/') + ".class";

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
-import dev.ordeal.harness.registry.Unlisted;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.runner.registry.Unlisted;
 import dev.ordeal.workload.Generators;
 import dev.ordeal.workload.Workload;
 import java.util.List;

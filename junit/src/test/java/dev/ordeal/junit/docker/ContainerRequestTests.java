@@ -1,11 +1,11 @@
-package dev.ordeal.harness.world.docker;
+package dev.ordeal.junit.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.image.ImageConfig;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.linux.ImageFiles;
 import dev.ordeal.simulator.net.Attachment;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.ordeal.harness.drive.Victims;
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.Trigger;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.runner.phases.Victims;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.Trigger;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkStep.Scheduled;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.world.run;
+package dev.ordeal.junit.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

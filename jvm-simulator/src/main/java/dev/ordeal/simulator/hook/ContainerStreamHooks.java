@@ -125,7 +125,7 @@ public final class ContainerStreamHooks {
 
   public static void setLength(RandomAccessFile file, long length) throws IOException {
     truncate(file, file.getFD(), length);
-    OpenFile.seek(file.getFD(), Math.min(length, OpenFile.position(file.getFD())));
+    FileOfJvm.seek(file.getFD(), Math.min(length, FileOfJvm.position(file.getFD())));
   }
 
   public static void sync(FileDescriptor file) throws SyncFailedException {

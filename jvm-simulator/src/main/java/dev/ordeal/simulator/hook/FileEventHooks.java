@@ -105,7 +105,7 @@ public final class FileEventHooks {
   public static void truncating(Object writer, FileDescriptor descriptor, long length)
       throws IOException {
     if (begins() && descriptor.valid()) {
-      OpenFile file = OpenFile.of(descriptor);
+      FileOfJvm file = FileOfJvm.of(descriptor);
       resize(file.name(), Files.size(file.link()), length);
     }
   }

@@ -68,7 +68,7 @@ public final class FileHooks {
       return false;
     }
     Object key = WrittenFile.of(descriptor).key();
-    process.disk().force(ForceRequest.whole(OpenFile.of(descriptor).name(), key, metadata));
+    process.disk().force(ForceRequest.whole(FileOfJvm.of(descriptor).name(), key, metadata));
     return true;
   }
 

@@ -17,7 +17,7 @@ import java.nio.file.Path;
  *
  * @param number its file descriptor
  */
-record OpenFile(int number) {
+record FileOfJvm(int number) {
   /** Reaches private parts of the JDK; looked up on first use, since few programs need it. */
   private static final class Field {
     private static final VarHandle NUMBER;
@@ -41,8 +41,8 @@ record OpenFile(int number) {
     }
   }
 
-  static OpenFile of(FileDescriptor descriptor) {
-    return new OpenFile((int) Field.NUMBER.get(descriptor));
+  static FileOfJvm of(FileDescriptor descriptor) {
+    return new FileOfJvm((int) Field.NUMBER.get(descriptor));
   }
 
   /** Returns where the next write to a descriptor goes. */

@@ -130,7 +130,7 @@ public final class FileTimeHooks {
 
   /** Sets the time stamps of an open file. */
   public static void setTimes(int descriptor, long accessed, long modified) throws IOException {
-    set(new OpenFile(descriptor).link(), modified);
+    set(new FileOfJvm(descriptor).link(), modified);
   }
 
   /** Sets the time stamps of a file that cannot be opened, such as a symbolic link. */

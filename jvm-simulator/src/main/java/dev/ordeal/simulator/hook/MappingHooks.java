@@ -30,12 +30,12 @@ public final class MappingHooks {
       ContainerHooks.files()
           .mapped(
               address,
-              OpenFile.of(file).number(),
+              FileOfJvm.of(file).number(),
               protection == WriteHooks.MAP_READ_WRITE,
               position,
               length);
     } else if (Running.process() != null) {
-      Path name = OpenFile.of(file).name();
+      Path name = FileOfJvm.of(file).name();
       BY_ADDRESS.subMap(address, address + length).clear();
       BY_ADDRESS.put(
           address, new Mapping(WrittenFile.of(file), name, position, length, protection));

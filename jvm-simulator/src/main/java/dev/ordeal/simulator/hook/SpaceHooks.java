@@ -115,7 +115,7 @@ public final class SpaceHooks {
 
   /** {@link Files#copy} fills the new file with this descriptor. */
   public static void copying(Object system, int target) throws IOException {
-    if (isFull() && refuses(new OpenFile(target).name())) {
+    if (isFull() && refuses(new FileOfJvm(target).name())) {
       throw noSpace();
     }
   }
@@ -154,18 +154,18 @@ public final class SpaceHooks {
 
   /** Files outside the host's folder, such as the Antithesis SDK's output, are not on its disk. */
   static boolean isFull(FileDescriptor file) throws IOException {
-    return isFull() && file.valid() && OpenFile.of(file).name().startsWith(disk().directory());
+    return isFull() && file.valid() && FileOfJvm.of(file).name().startsWith(disk().directory());
   }
 
   private static int fitting(FileDescriptor file, int length) throws IOException {
-    return fitting(file, OpenFile.position(file), length);
+    return fitting(file, FileOfJvm.position(file), length);
   }
 
   /** Returns how many of the bytes fit; throws if none does. */
   private static int fitting(FileDescriptor descriptor, long position, int length)
       throws IOException {
     WrittenFile file = WrittenFile.of(descriptor);
-    long size = Files.size(OpenFile.of(descriptor).link());
+    long size = Files.size(FileOfJvm.of(descriptor).link());
     long space = disk().allocatedFrom(file.key(), size, file.appends() ? size : position);
     if (space >= length) {
       return length;

@@ -75,12 +75,12 @@ public final class WriteHooks {
   /** The same for several buffers. */
   public static long wroteMany(long count, Object writer, FileDescriptor file) throws IOException {
     if (count > 0 && (isFollowed(file) || isWrittenThrough(file))) {
-      long end = OpenFile.position(file);
+      long end = FileOfJvm.position(file);
       try {
         wroteRange(file, end - count, end);
       } catch (IOException e) {
         // A write that fails does not move the position.
-        OpenFile.seek(file, end - count);
+        FileOfJvm.seek(file, end - count);
         throw e;
       }
     }
@@ -94,7 +94,7 @@ public final class WriteHooks {
     if (count > 0 && (isFollowed(file) || isWrittenThrough(file))) {
       // Linux ignores the position if the file was opened for appending.
       long end =
-          WrittenFile.of(file).appends() ? Files.size(OpenFile.of(file).link()) : position + count;
+          WrittenFile.of(file).appends() ? Files.size(FileOfJvm.of(file).link()) : position + count;
       wroteRange(file, end - count, end);
     }
     return count;
@@ -106,7 +106,7 @@ public final class WriteHooks {
       changes().wrote(file.key(), from, to);
     }
     if (file.isWrittenThrough()) {
-      Path name = OpenFile.of(descriptor).name();
+      Path name = FileOfJvm.of(descriptor).name();
       Running.process()
           .disk()
           .force(new ForceRequest(name, file.key(), from, to, file.forcesMetadata()));
@@ -151,7 +151,7 @@ public final class WriteHooks {
   /** {@link Files#copy} fills the new file with this descriptor. */
   public static void copyingFile(Object system, int target) throws IOException {
     if (Running.process() != null && Running.process().disk().canLosePower()) {
-      OpenFile file = new OpenFile(target);
+      FileOfJvm file = new FileOfJvm(target);
       Object key = Files.readAttributes(file.link(), BasicFileAttributes.class).fileKey();
       changes().beginsToWrite(file.name());
       if (changes().follows(key)) {

@@ -27,7 +27,7 @@ record WrittenFile(
 
   /** Call it in a simulated thread. */
   static WrittenFile of(FileDescriptor descriptor) throws IOException {
-    OpenFile open = OpenFile.of(descriptor);
+    FileOfJvm open = FileOfJvm.of(descriptor);
     WrittenFile file = BY_NUMBER.get(open.number());
     if (file == null || !file.descriptor.refersTo(descriptor)) {
       PosixFileAttributes attributes = Files.readAttributes(open.link(), PosixFileAttributes.class);

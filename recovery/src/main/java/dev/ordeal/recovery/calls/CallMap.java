@@ -1,7 +1,7 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.runner.walk.Call;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

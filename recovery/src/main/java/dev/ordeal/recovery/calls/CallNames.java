@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

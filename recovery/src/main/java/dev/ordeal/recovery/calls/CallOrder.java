@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
-import dev.ordeal.harness.recovery.calls.CallNames.Kind;
-import dev.ordeal.harness.walk.Call;
-import dev.ordeal.harness.walk.WalkStep.BreakCall;
+import dev.ordeal.recovery.calls.CallNames.Kind;
 import dev.ordeal.report.search.CallFault;
+import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.WalkStep.BreakCall;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

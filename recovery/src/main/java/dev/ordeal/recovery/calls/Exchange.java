@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.runner.walk.Call;
 import java.io.ByteArrayOutputStream;
 import java.util.HashSet;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
 import java.util.ArrayList;
 import java.util.HashSet;

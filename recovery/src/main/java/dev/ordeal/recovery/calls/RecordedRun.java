@@ -1,10 +1,10 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.CallTaps.Action;
-import dev.ordeal.harness.environment.CallTaps.Decision;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.CallTaps.Action;
+import dev.ordeal.environments.CallTaps.Decision;
 import dev.ordeal.report.search.CallFault;
+import dev.ordeal.runner.walk.Call;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,8 +1,9 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.RequestSender;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.RequestSender;
+import dev.ordeal.runner.cells.TrafficMode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

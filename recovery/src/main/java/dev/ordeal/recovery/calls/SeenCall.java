@@ -1,7 +1,7 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.runner.walk.Call;
 import java.util.Optional;
 
 /** A call between two services in one run of the tests. Thread-safe. */

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.runner.walk.Call;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

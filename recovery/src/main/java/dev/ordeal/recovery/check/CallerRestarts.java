@@ -1,8 +1,8 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.calls.RecordedRun;
-import dev.ordeal.harness.recovery.calls.SeenCall;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.calls.RecordedRun;
+import dev.ordeal.recovery.calls.SeenCall;
 import java.util.Optional;
 
 /**

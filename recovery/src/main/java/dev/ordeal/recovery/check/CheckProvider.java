@@ -1,6 +1,7 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.runner.owntests.OwnTests;
 import dev.ordeal.workload.settings.Settings;
 
 /** Hands the runner a {@link CheckedTrial}. It is listed in {@code META-INF/services}. */

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.environment.egress.Egress;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.environments.egress.Egress;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.TrafficMode;
 import java.util.Optional;
 
 /**

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.recovery.Coordinator;
-import dev.ordeal.harness.recovery.CopyEvent;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.Urgency;
-import dev.ordeal.harness.recovery.calls.TrafficMode;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.recovery.Coordinator;
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.recovery.Urgency;
+import dev.ordeal.runner.cells.TrafficMode;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.Collections;
 import java.util.List;
 

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.recovery.GracefulStops;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.traffic.CopyTraffic;
+import dev.ordeal.recovery.GracefulStops;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.recovery.traffic.CopyTraffic;
+import dev.ordeal.runner.cells.RecoveryResult;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

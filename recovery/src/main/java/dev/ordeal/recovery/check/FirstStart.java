@@ -1,14 +1,14 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.InterruptedStart;
-import dev.ordeal.harness.recovery.Coordinator;
-import dev.ordeal.harness.recovery.CopyEvent;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.InterruptedStart;
+import dev.ordeal.recovery.Coordinator;
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.walk.WalkStep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

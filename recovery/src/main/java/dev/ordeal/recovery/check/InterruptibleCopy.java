@@ -1,11 +1,11 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.TrafficClock;
+import dev.ordeal.environments.Containers;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.recovery.TrafficClock;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;

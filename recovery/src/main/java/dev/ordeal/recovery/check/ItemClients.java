@@ -1,8 +1,10 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.recovery.ItemLedger;
-import dev.ordeal.harness.recovery.RunningCopy;
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.recovery.ItemLedger;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.runner.owntests.CommandHistory;
+import dev.ordeal.runner.owntests.CommandWorkload;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.recovery.ConnectionChange;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.recovery.ConnectionChange;
 import java.util.List;
 import java.util.Optional;
 

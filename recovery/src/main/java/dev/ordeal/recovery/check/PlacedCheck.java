@@ -1,11 +1,12 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.ErrorLines;
-import dev.ordeal.harness.recovery.RunningCopy;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.ErrorLines;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.recovery.RunningCopy;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.owntests.NamedContainers;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.Urgency;
-import dev.ordeal.harness.recovery.calls.CallNames;
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.calls.RecordedRun;
-import dev.ordeal.harness.recovery.calls.Resender;
-import dev.ordeal.harness.recovery.calls.UsualAnswers;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.recovery.Urgency;
+import dev.ordeal.recovery.calls.CallNames;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.calls.RecordedRun;
+import dev.ordeal.recovery.calls.Resender;
+import dev.ordeal.recovery.calls.UsualAnswers;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.Observation.Exit.Kind;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.Observation.Exit.Kind;
 import dev.ordeal.report.secret.Secrets;
 import java.util.BitSet;
 import java.util.List;

@@ -1,14 +1,15 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.egress.Destination;
-import dev.ordeal.harness.environment.egress.Egress;
-import dev.ordeal.harness.recovery.NewErrors;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.recovery.Rule;
-import dev.ordeal.harness.recovery.RunningCopy;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.egress.Destination;
+import dev.ordeal.environments.egress.Egress;
+import dev.ordeal.recovery.NewErrors;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.Rule;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.owntests.CommandWorkload;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
 import java.util.List;

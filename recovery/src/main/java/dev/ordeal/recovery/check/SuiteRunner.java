@@ -1,10 +1,11 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.recovery.Coordinator;
-import dev.ordeal.harness.recovery.CopyEvent;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.Urgency;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.recovery.Coordinator;
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.Urgency;
+import dev.ordeal.runner.owntests.CommandHistory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

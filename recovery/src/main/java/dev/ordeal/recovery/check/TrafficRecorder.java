@@ -1,7 +1,7 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.calls.RecordedRun;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.calls.RecordedRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

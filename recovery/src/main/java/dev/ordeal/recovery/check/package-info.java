@@ -1,8 +1,7 @@
 /**
  * Runs a system's own test commands, in Antithesis' layout, as the workload of a trial. Read first:
- * {@link dev.ordeal.harness.drive.commands.CommandRunner}, then {@link
- * dev.ordeal.harness.drive.commands.CommandWalk} and {@link
- * dev.ordeal.harness.drive.commands.CommandChecker}.
+ * {@link dev.ordeal.runner.owntests.CommandRunner}, then {@link
+ * dev.ordeal.runner.owntests.CommandWalk} and {@link dev.ordeal.runner.owntests.CommandChecker}.
  *
  * <p>{@code RecoveryCheck} judges a stack by its ordinary tests instead. Its parts do the
  * following:
@@ -31,4 +30,4 @@
  *       wrong although it recovered.
  * </ul>
  */
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;

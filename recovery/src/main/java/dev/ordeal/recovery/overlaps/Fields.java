@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

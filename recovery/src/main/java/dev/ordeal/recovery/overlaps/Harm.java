@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.runner.walk.Call;
 import java.util.Optional;
 
 /**

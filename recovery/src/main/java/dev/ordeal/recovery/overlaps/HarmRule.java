@@ -1,10 +1,10 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
-import dev.ordeal.harness.recovery.overlaps.Harm.Kind;
-import dev.ordeal.harness.recovery.overlaps.Reading.Result;
-import dev.ordeal.harness.recovery.overlaps.RunAnswers.Answered;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.recovery.overlaps.Harm.Kind;
+import dev.ordeal.recovery.overlaps.Reading.Result;
+import dev.ordeal.recovery.overlaps.RunAnswers.Answered;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.walk.Call;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
-import dev.ordeal.harness.recovery.overlaps.RunAnswers.Answered;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.recovery.overlaps.RunAnswers.Answered;
+import dev.ordeal.runner.walk.Call;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
 /** What has become of an overlap. */
 public enum OverlapFate {

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
-import dev.ordeal.harness.recovery.overlaps.RunAnswers.Answered;
-import dev.ordeal.harness.walk.Call;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.recovery.overlaps.RunAnswers.Answered;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;
 import dev.ordeal.report.search.Diagnosis.Symptom;
 import dev.ordeal.report.search.OverlapHistory;
+import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
-import dev.ordeal.harness.recovery.overlaps.OverlapMap.Entry;
-import dev.ordeal.harness.walk.Call;
-import dev.ordeal.harness.walk.WalkStep.Overlap;
+import dev.ordeal.recovery.overlaps.OverlapMap.Entry;
+import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.WalkStep.Overlap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
-import dev.ordeal.harness.walk.Call;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
 import java.util.Comparator;
 import java.util.List;

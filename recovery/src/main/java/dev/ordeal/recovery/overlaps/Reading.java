@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
-import dev.ordeal.harness.recovery.calls.Answer;
+import dev.ordeal.recovery.calls.Answer;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

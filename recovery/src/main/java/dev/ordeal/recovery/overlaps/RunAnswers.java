@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
-import dev.ordeal.harness.recovery.calls.Answer;
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.calls.RecordedRun;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.recovery.calls.Answer;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.calls.RecordedRun;
+import dev.ordeal.runner.walk.Call;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

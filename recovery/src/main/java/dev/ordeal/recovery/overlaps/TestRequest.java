@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.calls.RecordedRun;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.calls.RecordedRun;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.walk.Call;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

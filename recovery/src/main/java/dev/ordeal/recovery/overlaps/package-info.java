@@ -3,4 +3,4 @@
  * model: whatever it answers to overlapping requests, it must also answer to some order of them,
  * one at a time.
  */
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;

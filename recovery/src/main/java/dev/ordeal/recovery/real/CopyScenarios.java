@@ -1,15 +1,15 @@
-package dev.ordeal.harness.recovery.real;
+package dev.ordeal.recovery.real;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.commands.CommandWorkload;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.recovery.calls.TrafficMode;
-import dev.ordeal.harness.recovery.table.Command;
-import dev.ordeal.harness.recovery.table.Job;
-import dev.ordeal.harness.recovery.table.Setup;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.recovery.table.Command;
+import dev.ordeal.recovery.table.Job;
+import dev.ordeal.recovery.table.Setup;
+import dev.ordeal.runner.cells.TrafficMode;
+import dev.ordeal.runner.owntests.CommandWorkload;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.workload.WorkloadPlan;
 import java.nio.file.Path;
 import java.util.List;

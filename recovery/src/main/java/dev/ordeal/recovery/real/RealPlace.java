@@ -1,17 +1,17 @@
-package dev.ordeal.harness.recovery.real;
+package dev.ordeal.recovery.real;
 
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.environments.RealTimeLoop;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.TrialLoop;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.environment.RealTimeLoop;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.recovery.table.Command;
-import dev.ordeal.harness.recovery.table.CopyWork;
-import dev.ordeal.harness.recovery.table.Place;
-import dev.ordeal.harness.scenario.ScenarioText;
-import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.recovery.table.Command;
+import dev.ordeal.recovery.table.CopyWork;
+import dev.ordeal.recovery.table.Place;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.runner.scenario.ScenarioText;
+import dev.ordeal.runner.scenario.ScenarioTrial;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.recovery.Baseline;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 import java.util.Optional;
 

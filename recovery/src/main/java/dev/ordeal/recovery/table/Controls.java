@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.recovery.Baseline;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.recovery.table.Job.Kind;
+import dev.ordeal.recovery.table.Job.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

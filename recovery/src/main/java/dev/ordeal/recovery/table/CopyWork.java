@@ -1,15 +1,15 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.recovery.Coordinator;
-import dev.ordeal.harness.recovery.CopyEvent;
-import dev.ordeal.harness.recovery.Patience;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.Urgency;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.recovery.Baseline;
+import dev.ordeal.recovery.Coordinator;
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.Patience;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.recovery.Urgency;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

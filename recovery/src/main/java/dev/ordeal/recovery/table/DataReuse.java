@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.environments.RealStack;
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.recovery.Baseline;
+import dev.ordeal.runner.cells.RecoveryResult;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

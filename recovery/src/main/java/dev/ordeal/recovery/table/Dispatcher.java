@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.recovery.Patience;
-import dev.ordeal.harness.recovery.ServiceFault;
-import dev.ordeal.harness.recovery.table.Job.Kind;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.recovery.Patience;
+import dev.ordeal.recovery.table.Job.Kind;
+import dev.ordeal.runner.cells.ServiceFault;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;

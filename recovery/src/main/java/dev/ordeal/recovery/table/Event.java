@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.recovery.CopyEvent;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.Urgency;
+import dev.ordeal.runner.cells.RecoveryResult;
 
 /** What the {@link TableMachine} hears. */
 public sealed interface Event {

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.runner.walk.Call;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
 import dev.ordeal.report.search.Diagnosis;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.recovery.Patience;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.recovery.Patience;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 
 /** What a copy of the stack does next. */

@@ -1,17 +1,17 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.recovery.CopyEvent;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.overlaps.OverlapFate;
-import dev.ordeal.harness.recovery.overlaps.OverlapMap;
-import dev.ordeal.harness.recovery.overlaps.OverlapOrder;
-import dev.ordeal.harness.walk.Call;
-import dev.ordeal.harness.walk.WalkStep.Overlap;
+import dev.ordeal.recovery.Baseline;
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.overlaps.OverlapFate;
+import dev.ordeal.recovery.overlaps.OverlapMap;
+import dev.ordeal.recovery.overlaps.OverlapOrder;
 import dev.ordeal.report.search.CallRow.State;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.OverlapRow;
 import dev.ordeal.report.search.OverlapTable;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.WalkStep.Overlap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.environments.TrialLoop;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.environment.TrialLoop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
-import dev.ordeal.harness.recovery.RecoveryTrials;
-import dev.ordeal.harness.recovery.ServiceFault;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
+import dev.ordeal.runner.cells.RecoveryTrials;
+import dev.ordeal.runner.cells.ServiceFault;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.recovery.TrafficNote;
-import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.recovery.TrafficNote;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.cells.TrafficMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

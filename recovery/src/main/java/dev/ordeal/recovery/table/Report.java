@@ -1,11 +1,11 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.recovery.Patience;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.recovery.Patience;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

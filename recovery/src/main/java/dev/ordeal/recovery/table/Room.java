@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.environment.RealStack;
+import dev.ordeal.environments.RealStack;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;

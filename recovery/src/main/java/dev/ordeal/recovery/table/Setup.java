@@ -1,7 +1,7 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.runner.cells.TrafficMode;
 import java.util.OptionalInt;
 
 /**

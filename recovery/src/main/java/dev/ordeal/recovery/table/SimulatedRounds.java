@@ -1,11 +1,11 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
-import dev.ordeal.harness.recovery.RecoveryTrials;
-import dev.ordeal.harness.recovery.RecoveryTrials.Round;
-import dev.ordeal.harness.recovery.ServiceFault;
-import dev.ordeal.harness.recovery.table.Job.Kind;
+import dev.ordeal.recovery.table.Job.Kind;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
+import dev.ordeal.runner.cells.RecoveryTrials;
+import dev.ordeal.runner.cells.RecoveryTrials.Round;
+import dev.ordeal.runner.cells.ServiceFault;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;

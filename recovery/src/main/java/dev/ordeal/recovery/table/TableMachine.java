@@ -1,14 +1,14 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.recovery.CopyEvent;
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.recovery.Urgency;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.recovery.Baseline;
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.Urgency;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

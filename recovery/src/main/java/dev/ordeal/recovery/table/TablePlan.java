@@ -1,10 +1,10 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.recovery.RecoveryTrials;
-import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkStep.BreakCall;
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.runner.cells.RecoveryTrials;
+import dev.ordeal.runner.cells.RecoveryTrials.Cell;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkStep.BreakCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
+import dev.ordeal.environments.ShutdownHook;
+import dev.ordeal.environments.TrialLoop;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.ShutdownHook;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.recovery.CopyEvent;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
-import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.recovery.Urgency;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.recovery.Baseline;
-import dev.ordeal.harness.recovery.BrokenCall;
-import dev.ordeal.harness.recovery.Patience;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.recovery.table.Job.Kind;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkStep.BreakCall;
+import dev.ordeal.recovery.Baseline;
+import dev.ordeal.recovery.BrokenCall;
+import dev.ordeal.recovery.Patience;
+import dev.ordeal.recovery.table.Job.Kind;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkStep.BreakCall;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -3,4 +3,4 @@
  * TableMachine} makes all decisions without any I/O, and a {@code TableRun} carries them out on the
  * copies of a {@code Place}.
  */
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.recovery.traffic;
+package dev.ordeal.recovery.traffic;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.recovery.Outcomes;
-import dev.ordeal.harness.recovery.RunningCopy;
-import dev.ordeal.harness.recovery.TrafficNote;
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.calls.RecordedRun;
-import dev.ordeal.harness.recovery.calls.Resender;
-import dev.ordeal.harness.recovery.calls.TrafficMode;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.recovery.Outcomes;
+import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.recovery.TrafficNote;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.calls.RecordedRun;
+import dev.ordeal.recovery.calls.Resender;
 import dev.ordeal.report.search.UserImpact;
+import dev.ordeal.runner.cells.TrafficMode;
+import dev.ordeal.runner.walk.Call;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery.traffic;
+package dev.ordeal.recovery.traffic;
 
-import dev.ordeal.harness.recovery.calls.Answer;
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.calls.RecordedRun;
-import dev.ordeal.harness.walk.Call;
+import dev.ordeal.recovery.calls.Answer;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.calls.RecordedRun;
+import dev.ordeal.runner.walk.Call;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.traffic;
+package dev.ordeal.recovery.traffic;
 
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.recovery.traffic;
+package dev.ordeal.recovery.traffic;
 
-import dev.ordeal.harness.recovery.Outcomes;
-import dev.ordeal.harness.recovery.TrafficClock;
-import dev.ordeal.harness.recovery.calls.Answer;
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.traffic.SentRequest.Reply;
+import dev.ordeal.recovery.Outcomes;
+import dev.ordeal.recovery.TrafficClock;
+import dev.ordeal.recovery.calls.Answer;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.traffic.SentRequest.Reply;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.recovery.traffic;
+package dev.ordeal.recovery.traffic;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.RequestSender;
-import dev.ordeal.harness.recovery.TrafficClock;
-import dev.ordeal.harness.recovery.calls.Answer;
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.calls.Resender;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.RequestSender;
+import dev.ordeal.recovery.TrafficClock;
+import dev.ordeal.recovery.calls.Answer;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.calls.Resender;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

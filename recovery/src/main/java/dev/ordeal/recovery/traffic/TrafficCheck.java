@@ -1,7 +1,7 @@
-package dev.ordeal.harness.recovery.traffic;
+package dev.ordeal.recovery.traffic;
 
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.traffic.SentRequest.Reply;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.traffic.SentRequest.Reply;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

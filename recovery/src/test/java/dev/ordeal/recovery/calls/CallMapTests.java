@@ -1,11 +1,11 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.CallTaps;
 import dev.ordeal.report.search.CallFault;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

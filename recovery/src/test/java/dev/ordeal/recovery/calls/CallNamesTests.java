@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

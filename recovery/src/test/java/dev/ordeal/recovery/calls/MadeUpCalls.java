@@ -1,8 +1,8 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.recovery.calls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.ordeal.harness.environment.CallTaps;
+import dev.ordeal.environments.CallTaps;
 import java.util.Optional;
 
 /** Tells a {@link RecordedRun} of requests and calls, as the taps of a stack do. */

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.ordeal.harness.drive.commands.MadeUpStack.Trait;
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.RequestSender;
-import dev.ordeal.harness.environment.egress.Egress;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.RequestSender;
+import dev.ordeal.environments.egress.Egress;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.recovery.check.MadeUpStack.Trait;
 import dev.ordeal.report.search.CallFault;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.drive.commands.MadeUpStack.Trait;
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.InterruptedStart;
-import dev.ordeal.harness.environment.RequestSender;
-import dev.ordeal.harness.environment.egress.Egress;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.InterruptedStart;
+import dev.ordeal.environments.RequestSender;
+import dev.ordeal.environments.egress.Egress;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.recovery.check.MadeUpStack.Trait;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

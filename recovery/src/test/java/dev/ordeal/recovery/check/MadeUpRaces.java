@@ -1,8 +1,8 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.drive.commands.MadeUpApplication.Fate;
-import dev.ordeal.harness.drive.commands.MadeUpApplication.Step;
-import dev.ordeal.harness.drive.commands.MadeUpStack.Trait;
+import dev.ordeal.recovery.check.MadeUpApplication.Fate;
+import dev.ordeal.recovery.check.MadeUpApplication.Step;
+import dev.ordeal.recovery.check.MadeUpStack.Trait;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

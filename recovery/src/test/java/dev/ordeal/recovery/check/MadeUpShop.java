@@ -1,12 +1,12 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.drive.commands.MadeUpApplication.Fate;
-import dev.ordeal.harness.drive.commands.MadeUpApplication.Step;
-import dev.ordeal.harness.drive.commands.MadeUpStack.Trait;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.egress.Destination;
-import dev.ordeal.harness.environment.egress.Egress;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.egress.Destination;
+import dev.ordeal.environments.egress.Egress;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.recovery.check.MadeUpApplication.Fate;
+import dev.ordeal.recovery.check.MadeUpApplication.Step;
+import dev.ordeal.recovery.check.MadeUpStack.Trait;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

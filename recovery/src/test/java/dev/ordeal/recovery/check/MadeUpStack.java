@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.recovery.check;
 
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.TimerQueue;
-import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.TimerQueue;
+import dev.ordeal.environments.TrialLoop;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,21 +1,21 @@
-package dev.ordeal.harness.recovery.overlaps;
+package dev.ordeal.recovery.overlaps;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.RequestSender;
-import dev.ordeal.harness.recovery.calls.CallNames;
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.calls.RecordedRun;
-import dev.ordeal.harness.recovery.calls.Resender;
-import dev.ordeal.harness.recovery.calls.TrafficMode;
-import dev.ordeal.harness.recovery.overlaps.Harm.Kind;
-import dev.ordeal.harness.walk.Call;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.RequestSender;
+import dev.ordeal.recovery.calls.CallNames;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.calls.RecordedRun;
+import dev.ordeal.recovery.calls.Resender;
+import dev.ordeal.recovery.overlaps.Harm.Kind;
+import dev.ordeal.runner.cells.TrafficMode;
+import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

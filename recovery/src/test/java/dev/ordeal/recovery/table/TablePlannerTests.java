@@ -1,17 +1,17 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.recovery.Observation;
-import dev.ordeal.harness.recovery.RecoveryResult;
-import dev.ordeal.harness.recovery.RecoveryResult.OtherCause;
-import dev.ordeal.harness.recovery.RecoveryResult.Outcome;
-import dev.ordeal.harness.recovery.RecoveryTrials;
-import dev.ordeal.harness.recovery.RecoveryTrials.Cell;
-import dev.ordeal.harness.recovery.ServiceFault;
-import dev.ordeal.harness.recovery.table.Job.Kind;
 import dev.ordeal.harness.target.ServicesTarget.Service;
+import dev.ordeal.recovery.Observation;
+import dev.ordeal.recovery.table.Job.Kind;
 import dev.ordeal.report.search.Diagnosis;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.cells.RecoveryTrials;
+import dev.ordeal.runner.cells.RecoveryTrials.Cell;
+import dev.ordeal.runner.cells.ServiceFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.recovery.table;
+package dev.ordeal.recovery.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.recovery.Urgency;
+import dev.ordeal.recovery.Urgency;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

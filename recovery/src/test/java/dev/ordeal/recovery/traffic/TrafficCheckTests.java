@@ -1,18 +1,18 @@
-package dev.ordeal.harness.recovery.traffic;
+package dev.ordeal.recovery.traffic;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.RequestSender;
-import dev.ordeal.harness.recovery.TrafficClock;
-import dev.ordeal.harness.recovery.calls.Answer;
-import dev.ordeal.harness.recovery.calls.CallNames;
-import dev.ordeal.harness.recovery.calls.Exchange;
-import dev.ordeal.harness.recovery.calls.RecordedRun;
-import dev.ordeal.harness.recovery.calls.Resender;
-import dev.ordeal.harness.recovery.calls.TrafficMode;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.RequestSender;
+import dev.ordeal.recovery.TrafficClock;
+import dev.ordeal.recovery.calls.Answer;
+import dev.ordeal.recovery.calls.CallNames;
+import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.calls.RecordedRun;
+import dev.ordeal.recovery.calls.Resender;
+import dev.ordeal.runner.cells.TrafficMode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -14,7 +14,7 @@ import java.util.List;
  * @param other judges what the operations returned
  * @param least the share of all operations that must be ok, from 0 to 1
  */
-public record Availability(Checker other, double least) implements Checker {
+public record AvailabilityChecker(Checker other, double least) implements Checker {
 
   @Override
   public String name() {

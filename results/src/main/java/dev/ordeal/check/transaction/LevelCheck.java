@@ -28,7 +28,7 @@ final class LevelCheck {
   private final Transactions transactions;
   private final Observations observations;
   private final VersionOrder order;
-  private final Versions versions;
+  private final VersionChains versions;
   private final IsolationLevel level;
   private final BooleanSupplier outOfTime;
   private final List<Link> known = new ArrayList<>();

@@ -17,7 +17,7 @@ import java.util.Map;
  * @param steps one sentence for each reason why one transaction comes before another
  * @param conclusion why that is impossible, or an empty text
  */
-record Story(
+record Narrative(
     Anomaly anomaly, String promise, List<String> deeds, List<String> steps, String conclusion) {
 
   /** Returns everything after the first sentence, one sentence or step a line. */

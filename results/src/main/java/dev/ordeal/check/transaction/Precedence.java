@@ -39,7 +39,7 @@ final class Precedence implements ShortestCycle.Meaning {
   private final Transactions transactions;
   private final Observations observations;
   private final VersionOrder order;
-  private final Versions versions;
+  private final VersionChains versions;
   private final IsolationLevel level;
   private final List<Link> links;
   private final boolean replaces;

@@ -43,7 +43,7 @@ final class Storyteller {
     this.words = new StepWords(transactions, this::name);
   }
 
-  Story story() {
+  Narrative story() {
     List<Anomaly.Involved> involved = new ArrayList<>();
     for (int each : named) {
       involved.add(new Anomaly.Involved(name(each), transactions.calls().get(each)));
@@ -53,9 +53,10 @@ final class Storyteller {
     List<String> deeds = named.stream().map(each -> words.deed(each, keys())).toList();
     if (found.cycles().isEmpty()) {
       String sentence = new WrongReadWords(transactions, found, this::name).sentence();
-      return new Story(Anomaly.of(kind, sentence, involved), promise, deeds, List.of(), "");
+      return new Narrative(Anomaly.of(kind, sentence, involved), promise, deeds, List.of(), "");
     }
-    return new Story(Anomaly.of(kind, summary(), involved), promise, deeds, steps(), conclusion());
+    return new Narrative(
+        Anomaly.of(kind, summary(), involved), promise, deeds, steps(), conclusion());
   }
 
   /** Returns the keys that matter. */

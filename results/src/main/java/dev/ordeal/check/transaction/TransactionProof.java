@@ -26,7 +26,7 @@ record TransactionProof(
     IsolationLevel refuted,
     Contradiction contradiction,
     List<IsolationLevel> open,
-    Story story)
+    Narrative story)
     implements CheckerProof {
   static final String FORMAT = "ordeal-transactions-1";
 

@@ -10,7 +10,7 @@ import java.util.List;
  * <p>The first chain of a key begins with the initial state and comes before all others. The order
  * of the others is not known.
  */
-final class Versions {
+final class VersionChains {
   static final int NONE = Transactions.NONE;
 
   private final IntList keys = new IntList();

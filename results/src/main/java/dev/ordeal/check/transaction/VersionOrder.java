@@ -16,7 +16,7 @@ final class VersionOrder {
   private final WriteTable writes;
   private final Observations observations;
   private final ListReads lists;
-  private final Versions versions = new Versions();
+  private final VersionChains versions = new VersionChains();
 
   /** The slot of each write's version, or none. */
   private final int[] slots;
@@ -195,7 +195,7 @@ final class VersionOrder {
     }
   }
 
-  Versions versions() {
+  VersionChains versions() {
     return versions;
   }
 

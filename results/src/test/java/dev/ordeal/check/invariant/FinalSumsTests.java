@@ -68,8 +68,9 @@ class FinalSumsTests {
   void enough_operations_succeed() {
     Told told = new Told().ok("echo", "a", "a").info("echo", "b");
 
-    assertThat(told.judgedBy(new Availability(Invariants.named("echo"), 0.5))).startsWith("valid");
-    assertThat(told.judgedBy(new Availability(Invariants.named("echo"), 1)))
+    assertThat(told.judgedBy(new AvailabilityChecker(Invariants.named("echo"), 0.5)))
+        .startsWith("valid");
+    assertThat(told.judgedBy(new AvailabilityChecker(Invariants.named("echo"), 1)))
         .startsWith("invalid: Not available enough: 1 of 2 operations succeeded, and all must.");
   }
 

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.runner.cells;
 
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.runner.cells;
 
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.RoleEvent;
-import dev.ordeal.harness.walk.Walk;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.RoleEvent;
+import dev.ordeal.runner.walk.Walk;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;

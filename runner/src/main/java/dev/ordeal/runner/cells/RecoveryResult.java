@@ -1,13 +1,13 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.runner.cells;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.UserImpact;
+import dev.ordeal.runner.walk.WalkStep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -81,9 +81,9 @@ public record RecoveryResult(
       @JsonSetter(nulls = Nulls.AS_EMPTY) int brokenCalls,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<UserImpact> impacts,
       @JsonSetter(nulls = Nulls.AS_EMPTY) boolean hadStandby) {
-    static final Details NONE = of(List.of(), "", List.of(), List.of());
+    public static final Details NONE = of(List.of(), "", List.of(), List.of());
 
-    static Details of(
+    public static Details of(
         List<Diagnosis> diagnoses, String output, List<String> marks, List<String> caveats) {
       return new Details(
           "", diagnoses, output, List.of(), caveats, marks, List.of(), 0, List.of(), false);
@@ -181,7 +181,7 @@ public record RecoveryResult(
   }
 
   /** Returns it with another verdict, and with how many of its items were wrong. */
-  RecoveryResult as(Outcome verdict, String sentence, String kind, int wrong, int all) {
+  public RecoveryResult as(Outcome verdict, String sentence, String kind, int wrong, int all) {
     return new RecoveryResult(
         verdict,
         millis,

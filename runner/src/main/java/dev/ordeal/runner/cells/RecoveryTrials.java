@@ -1,13 +1,13 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.runner.cells;
 
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.harness.walk.ProbeSteps;
-import dev.ordeal.harness.walk.Walk;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.runner.walk.ProbeSteps;
+import dev.ordeal.runner.walk.Walk;
+import dev.ordeal.runner.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,18 +1,18 @@
-package dev.ordeal.harness.recovery;
+package dev.ordeal.runner.cells;
 
 import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.Call;
-import dev.ordeal.harness.walk.InjectionText;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkStep.Way;
-import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.RecoveryTable;
+import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.InjectionText;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkStep.Way;
+import dev.ordeal.runner.walk.WalkText;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
 import java.util.Collections;
@@ -381,7 +381,7 @@ public enum ServiceFault {
    * Returns what tells the findings of these steps from others: the services that they hit, and
    * their faults of no node.
    */
-  static List<String> places(Target target, List<WalkStep> steps) {
+  public static List<String> places(Target target, List<WalkStep> steps) {
     return Stream.concat(
             hitBy(target, steps).stream(),
             steps.stream().filter(WalkStep::hitsNoNode).map(StepText::of).distinct())

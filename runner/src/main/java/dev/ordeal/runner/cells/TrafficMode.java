@@ -1,6 +1,6 @@
-package dev.ordeal.harness.recovery.calls;
+package dev.ordeal.runner.cells;
 
-import dev.ordeal.harness.environment.egress.EgressPolicy;
+import dev.ordeal.environments.egress.EgressPolicy;
 
 /** Which requests Ordeal may send to a real stack, and what is under way when a fault strikes. */
 public enum TrafficMode {

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.drive.client;
+package dev.ordeal.runner.clients;
 
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.Operation;
+import dev.ordeal.targetapi.file.FileLevel;
 import dev.ordeal.workload.Completion;
 import dev.ordeal.workload.TransactionWorkloads;
 import dev.ordeal.workload.Workload;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.drive.client;
+package dev.ordeal.runner.clients;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.SimulatedPrograms;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;

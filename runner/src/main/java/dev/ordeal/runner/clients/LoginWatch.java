@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive.client;
+package dev.ordeal.runner.clients;
 
 import dev.ordeal.harness.target.RefusedLogin;
 import java.util.HashMap;

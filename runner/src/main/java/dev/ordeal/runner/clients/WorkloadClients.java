@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive.client;
+package dev.ordeal.runner.clients;
 
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.Client;

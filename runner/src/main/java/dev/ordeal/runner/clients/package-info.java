@@ -1,5 +1,5 @@
 /**
- * Adapts a target's client to a workload ({@link dev.ordeal.harness.drive.client.WorkloadClients}),
- * and checks it before the trial ({@link dev.ordeal.harness.drive.client.ClientCheck}).
+ * Adapts a target's client to a workload ({@link dev.ordeal.runner.clients.WorkloadClients}), and
+ * checks it before the trial ({@link dev.ordeal.runner.clients.ClientCheck}).
  */
-package dev.ordeal.harness.drive.client;
+package dev.ordeal.runner.clients;

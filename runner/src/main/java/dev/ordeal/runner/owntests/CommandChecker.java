@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
@@ -6,11 +6,11 @@ import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.recovery.RecoveryResult;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
+import dev.ordeal.runner.cells.RecoveryResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

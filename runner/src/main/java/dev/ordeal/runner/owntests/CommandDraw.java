@@ -1,8 +1,8 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
-import dev.ordeal.harness.walk.TestCommand;
-import dev.ordeal.harness.walk.TestCommand.Kind;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.walk.TestCommand;
+import dev.ordeal.runner.walk.TestCommand.Kind;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

@@ -1,21 +1,21 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
-import dev.ordeal.harness.drive.Recorder;
-import dev.ordeal.harness.environment.ErrorLines;
-import dev.ordeal.harness.recovery.RecoveryResult;
+import dev.ordeal.environments.ErrorLines;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.Violation;
-import dev.ordeal.harness.walk.TestCommand;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.phases.Recorder;
+import dev.ordeal.runner.walk.TestCommand;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** Writes the history that a {@link CommandChecker} reads. */
-final class CommandHistory {
+public final class CommandHistory {
   private static final int OUTPUT_CHARS = 4_000;
 
   /** A command that has begun. */
@@ -29,7 +29,7 @@ final class CommandHistory {
   /** The processes that are busy, or have had an unknown outcome. */
   private final BitSet used = new BitSet();
 
-  CommandHistory(Recorder recorder) {
+  public CommandHistory(Recorder recorder) {
     this.recorder = recorder;
   }
 
@@ -55,11 +55,11 @@ final class CommandHistory {
   }
 
   /** Records the start of ordinary tests, and returns their process. */
-  int beginSuite(String container) {
+  public int beginSuite(String container) {
     return invoke(new Operation(TestCommandsTarget.RUN, SUITE, null), container);
   }
 
-  void endSuite(int process, String container, String output, Optional<String> error) {
+  public void endSuite(int process, String container, String output, Optional<String> error) {
     complete(
         process,
         error.isEmpty() ? EventType.OK : EventType.FAIL,
@@ -75,7 +75,7 @@ final class CommandHistory {
    * Records the start of a write, and returns what records its end. One that is not accepted may
    * still take effect.
    */
-  Consumer<Optional<String>> beginWrite(int id, String place) {
+  public Consumer<Optional<String>> beginWrite(int id, String place) {
     Operation write = new Operation("write", null, (long) id);
     int process = invoke(write, place);
     return error ->
@@ -107,7 +107,7 @@ final class CommandHistory {
     note(new Operation(CommandChecker.DOUBT, null, null), EventType.INFO, sentence);
   }
 
-  void recovered(RecoveryResult result) {
+  public void recovered(RecoveryResult result) {
     note(result.asOperation(), result.outcome().isFailure() ? EventType.FAIL : EventType.OK, null);
   }
 

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.commands.CommandHistory.Begun;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.jvm.SdkAssertions;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.simulated.jvm.SdkAssertions;
 import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.harness.walk.TestCommand;
-import dev.ordeal.harness.walk.TestCommand.Kind;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.owntests.CommandHistory.Begun;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walk.TestCommand;
+import dev.ordeal.runner.walk.TestCommand.Kind;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
 import java.util.ArrayList;

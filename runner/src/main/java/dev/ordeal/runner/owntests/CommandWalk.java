@@ -1,7 +1,7 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
-import dev.ordeal.harness.walk.Walk;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.walk.Walk;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

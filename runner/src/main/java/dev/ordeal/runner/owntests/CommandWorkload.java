@@ -1,9 +1,9 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
-import dev.ordeal.harness.recovery.calls.TrafficMode;
-import dev.ordeal.harness.registry.Unlisted;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.runner.cells.TrafficMode;
+import dev.ordeal.runner.registry.Unlisted;
 import dev.ordeal.workload.Generators;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.settings.Setting;
@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** The workload of test commands. It has no operations of its own. */
 public record CommandWorkload(Settings settings) implements Unlisted {
-  static final Setting<Duration> LIMIT =
+  public static final Setting<Duration> LIMIT =
       new Setting<>(
           "command-limit",
           ValueType.duration(),
@@ -36,11 +36,11 @@ public record CommandWorkload(Settings settings) implements Unlisted {
           Duration.ofMinutes(3),
           "A slower recovery is a warning. A stack fails if it is still broken after more than twice this time");
 
-  static final Setting<Boolean> DOUBLES =
+  public static final Setting<Boolean> DOUBLES =
       new Setting<>(
           "allow-doubles", ValueType.flag(), false, "Whether an item may be finished twice");
 
-  static final Setting<Boolean> NO_DOWNTIME =
+  public static final Setting<Boolean> NO_DOWNTIME =
       new Setting<>(
           "no-downtime",
           ValueType.flag(),

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.Containers.Container;
-import dev.ordeal.harness.environment.jvm.SdkParser;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.Containers.Container;
+import dev.ordeal.environments.simulated.jvm.SdkParser;
 import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.harness.walk.TestCommand;
+import dev.ordeal.runner.walk.TestCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ public final class NamedContainers {
     }
   }
 
-  Map<String, Container> byName() {
+  public Map<String, Container> byName() {
     return byName;
   }
 

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.Deployment;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.harness.walk.Walk;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walk.Walk;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.workload.settings.Settings;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
-import dev.ordeal.harness.environment.jvm.SdkAssertions;
-import dev.ordeal.harness.environment.jvm.SdkParser;
+import dev.ordeal.environments.simulated.jvm.SdkAssertions;
+import dev.ordeal.environments.simulated.jvm.SdkParser;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
-import dev.ordeal.harness.recovery.DiscardedFiles;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.cells.DiscardedFiles;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.function.Consumer;
 
 /** Takes the steps of a walk that run the user's tests. */

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.walk.CommandLines;
-import dev.ordeal.harness.walk.Walk;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.Containers;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walk.CommandLines;
+import dev.ordeal.runner.walk.Walk;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;

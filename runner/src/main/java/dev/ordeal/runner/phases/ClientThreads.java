@@ -1,13 +1,13 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
+import dev.ordeal.environments.Deployment;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.client.WorkloadClients;
-import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.runner.clients.WorkloadClients;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import dev.ordeal.workload.Context;

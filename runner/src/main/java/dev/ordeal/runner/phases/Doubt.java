@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
 /**
  * A reason why a history without a wrong answer proves nothing.

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.IOException;

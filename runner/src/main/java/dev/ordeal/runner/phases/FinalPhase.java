@@ -1,9 +1,9 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.Liveness;
+import dev.ordeal.environments.ObservedViolation;
+import dev.ordeal.environments.SimulatedPrograms;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.nemesis.Heal;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.SimulatedPrograms;
 import dev.ordeal.harness.target.Violation;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
-import dev.ordeal.harness.environment.machine.MachineCluster;
+import dev.ordeal.environments.simulated.machine.MachineCluster;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;

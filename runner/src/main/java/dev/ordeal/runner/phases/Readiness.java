@@ -1,6 +1,6 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
-import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.environments.Deployment;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.List;
 import java.util.Map;

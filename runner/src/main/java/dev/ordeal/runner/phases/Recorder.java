@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
 import dev.ordeal.history.Call;
 import dev.ordeal.history.Event;

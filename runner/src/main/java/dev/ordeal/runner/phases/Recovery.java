@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.environments.ObservedViolation;
+import dev.ordeal.environments.SimulatedPrograms;
+import dev.ordeal.environments.Trace;
 import dev.ordeal.harness.target.PromisingTarget;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.Violation;

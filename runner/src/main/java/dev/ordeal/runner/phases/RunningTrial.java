@@ -1,7 +1,7 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.Liveness;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Scheduler;

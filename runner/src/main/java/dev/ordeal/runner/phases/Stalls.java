@@ -1,10 +1,10 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.Liveness;
+import dev.ordeal.environments.ObservedViolation;
+import dev.ordeal.environments.SimulatedPrograms;
+import dev.ordeal.environments.Trace;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;

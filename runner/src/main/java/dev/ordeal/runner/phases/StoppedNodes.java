@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive;
+package dev.ordeal.runner.phases;
 
 import dev.ordeal.harness.target.Violation;
 import java.util.List;

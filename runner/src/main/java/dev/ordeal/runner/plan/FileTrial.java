@@ -1,10 +1,10 @@
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.file.FileException;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.yaml.FileException;
+import dev.ordeal.targetapi.yaml.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.walk.InjectionText;
-import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.nemesis.TimedFault;
+import dev.ordeal.runner.walk.InjectionText;
+import dev.ordeal.runner.walk.WalkText;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
 import java.util.ArrayList;

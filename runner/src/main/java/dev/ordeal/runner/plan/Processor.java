@@ -1,4 +1,4 @@
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;
 
 import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.registry.UserClassPath;
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.registry.UserClassPath;
+import dev.ordeal.targetapi.shell.Shell;
 import dev.ordeal.workload.TransactionWorkloads;
 import java.util.ArrayList;
 import java.util.List;

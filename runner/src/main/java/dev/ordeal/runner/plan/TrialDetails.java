@@ -1,11 +1,11 @@
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -32,7 +32,7 @@ public record TrialDetails(Map<String, Value> options, Map<String, Value> settin
   /**
    * Reads the options among these fields.
    *
-   * @throws dev.ordeal.harness.file.FileException if a value is invalid, with its place
+   * @throws dev.ordeal.targetapi.yaml.FileException if a value is invalid, with its place
    */
   public static TrialDetails read(Fields fields) {
     Map<String, Value> options = new LinkedHashMap<>();

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.function.Function;
 

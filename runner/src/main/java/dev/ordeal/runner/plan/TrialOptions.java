@@ -1,17 +1,17 @@
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;
 
-import static dev.ordeal.harness.plan.TrialOption.Kind.DETAIL;
-import static dev.ordeal.harness.plan.TrialOption.Kind.IDENTITY;
-import static dev.ordeal.harness.plan.TrialOption.Kind.SETTING;
+import static dev.ordeal.runner.plan.TrialOption.Kind.DETAIL;
+import static dev.ordeal.runner.plan.TrialOption.Kind.IDENTITY;
+import static dev.ordeal.runner.plan.TrialOption.Kind.SETTING;
 
+import dev.ordeal.environments.compose.ComposeTarget;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.targetapi.file.FileLevel;
 import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;

@@ -1,5 +1,5 @@
 /**
  * The description of a trial: its options, and how they are written on the command line, in files
- * and in {@code trial.json}. Read first: {@link dev.ordeal.harness.plan.TrialOptions}.
+ * and in {@code trial.json}. Read first: {@link dev.ordeal.runner.plan.TrialOptions}.
  */
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.registry;
+package dev.ordeal.runner.registry;
 
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.local.LocalEnvironment;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.local.LocalEnvironment;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.targetapi.file.TargetFile;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Nearest;
 import java.lang.reflect.Constructor;

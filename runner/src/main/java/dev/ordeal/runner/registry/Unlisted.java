@@ -1,4 +1,4 @@
-package dev.ordeal.harness.registry;
+package dev.ordeal.runner.registry;
 
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.WorkloadPlan;

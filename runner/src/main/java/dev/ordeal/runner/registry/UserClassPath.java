@@ -1,6 +1,6 @@
-package dev.ordeal.harness.registry;
+package dev.ordeal.runner.registry;
 
-import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.targetapi.shell.Shell;
 
 /**
  * The class path that a user gave with {@code --classpath}. Commands that repeat a trial must name

@@ -1,5 +1,5 @@
 /**
  * Finds targets, workloads and faults by name: the built-in ones and those of a user's jars. Read
- * first: {@link dev.ordeal.harness.registry.Registry}.
+ * first: {@link dev.ordeal.runner.registry.Registry}.
  */
-package dev.ordeal.harness.registry;
+package dev.ordeal.runner.registry;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.runner.SimulatedTrial;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

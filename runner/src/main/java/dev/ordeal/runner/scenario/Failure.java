@@ -1,18 +1,18 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
+import dev.ordeal.environments.ObservedViolation;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.drive.CopyComparison;
-import dev.ordeal.harness.drive.LivenessFailure;
-import dev.ordeal.harness.environment.ObservedViolation;
-import dev.ordeal.harness.runner.LostWrites;
-import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.History;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.LostWrites;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.phases.CopyComparison;
+import dev.ordeal.runner.phases.LivenessFailure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

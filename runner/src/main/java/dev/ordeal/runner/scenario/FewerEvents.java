@@ -1,4 +1,4 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.TimedOperation;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

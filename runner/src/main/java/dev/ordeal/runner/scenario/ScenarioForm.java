@@ -1,6 +1,6 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
-import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.runner.TrialScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

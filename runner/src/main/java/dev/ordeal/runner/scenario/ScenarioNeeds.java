@@ -1,14 +1,14 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.recovery.ServiceFault;
-import dev.ordeal.harness.runner.FittingWorkloads;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.InjectionText;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.TimedSchedule;
+import dev.ordeal.runner.FittingWorkloads;
+import dev.ordeal.runner.cells.ServiceFault;
+import dev.ordeal.runner.walk.InjectionText;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.workload.settings.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

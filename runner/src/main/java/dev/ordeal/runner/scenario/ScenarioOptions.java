@@ -1,12 +1,12 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.plan.TrialOption;
-import dev.ordeal.harness.plan.TrialOptions;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.TimeText;
+import dev.ordeal.runner.plan.TrialOption;
+import dev.ordeal.runner.plan.TrialOptions;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.TimeText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.environments.compose.ComposeTarget;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
+import dev.ordeal.targetapi.file.TargetFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

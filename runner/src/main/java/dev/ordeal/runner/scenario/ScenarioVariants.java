@@ -1,4 +1,4 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.target.TargetAbilities;

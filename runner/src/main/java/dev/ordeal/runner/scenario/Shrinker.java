@@ -1,13 +1,13 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.environments.simulated.jvm.ImageJava;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.ImageJava;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.SelfDriven;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.CandidateRunner.Failing;
+import dev.ordeal.runner.SelfDriven;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.CandidateRunner.Failing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

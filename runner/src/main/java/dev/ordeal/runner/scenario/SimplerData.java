@@ -1,10 +1,10 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
-import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.Call;
+import dev.ordeal.runner.Course;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.SizedValue;
 import dev.ordeal.workload.WorkloadPlan;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
+import dev.ordeal.environments.compose.ComposeTarget;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.commands.CommandWorkload;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.runner.owntests.CommandWorkload;
 import dev.ordeal.workload.settings.Settings;
 import java.util.LinkedHashMap;
 import java.util.Map;

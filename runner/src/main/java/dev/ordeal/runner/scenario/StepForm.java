@@ -1,10 +1,10 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.runner.TrialScript;
-import dev.ordeal.harness.shrink.DeltaDebugging;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.TrialScript;
+import dev.ordeal.runner.shrink.DeltaDebugging;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.plan.NemesisText;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.shrink.DeltaDebugging;
-import dev.ordeal.harness.walk.CommandLines;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.plan.NemesisText;
+import dev.ordeal.runner.shrink.DeltaDebugging;
+import dev.ordeal.runner.walk.CommandLines;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
-import dev.ordeal.harness.shrink.DeltaDebugging;
+import dev.ordeal.runner.shrink.DeltaDebugging;
 import dev.ordeal.simulator.race.Switch;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.nemesis.TimedSchedule;
+import dev.ordeal.runner.TrialScript;
 import dev.ordeal.workload.TimedOperation;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.shrink.DeltaDebugging;
 import dev.ordeal.nemesis.TimedSchedule;
+import dev.ordeal.runner.shrink.DeltaDebugging;
 import dev.ordeal.workload.TimedOperation;
 import java.time.Duration;
 import java.util.ArrayList;

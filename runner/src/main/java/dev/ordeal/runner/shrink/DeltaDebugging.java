@@ -1,4 +1,4 @@
-package dev.ordeal.harness.shrink;
+package dev.ordeal.runner.shrink;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,2 +1,2 @@
 /** Delta debugging, which shrinks scenarios and the faults of simulation tests. */
-package dev.ordeal.harness.shrink;
+package dev.ordeal.runner.shrink;

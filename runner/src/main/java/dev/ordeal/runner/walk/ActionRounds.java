@@ -1,7 +1,7 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
-import dev.ordeal.harness.walk.WalkStep.Procedure;
 import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.runner.walk.WalkStep.Procedure;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
-import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

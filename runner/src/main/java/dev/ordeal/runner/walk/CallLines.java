@@ -1,4 +1,4 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
 import dev.ordeal.report.search.CallFault;
 import java.util.List;

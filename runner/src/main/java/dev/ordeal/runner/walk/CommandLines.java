@@ -1,4 +1,4 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.ServicesTarget;
@@ -6,8 +6,8 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.harness.walk.TestCommand.Kind;
 import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.runner.walk.TestCommand.Kind;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayList;
 import java.util.List;

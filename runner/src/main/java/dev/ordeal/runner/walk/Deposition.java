@@ -1,8 +1,8 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
-import dev.ordeal.harness.walk.WalkStep.Part;
-import dev.ordeal.harness.walk.WalkStep.Procedure;
-import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.runner.walk.WalkStep.Part;
+import dev.ordeal.runner.walk.WalkStep.Procedure;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import dev.ordeal.simulator.event.ProgramEvent.Kind;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
 import static dev.ordeal.history.text.Json.LIMITED_JSON;
 

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
 import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.MaintainedTarget;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
 /**
  * Counts the {@link Walk.Position#cost} that a long walk spends on requests without an answer. A

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
-import dev.ordeal.harness.walk.Walk.Position;
+import dev.ordeal.runner.walk.Walk.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
-import static dev.ordeal.harness.walk.Rounds.without;
+import static dev.ordeal.runner.walk.Rounds.without;
 
-import dev.ordeal.harness.walk.WalkStep.Part;
-import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.PartitionFault;
+import dev.ordeal.runner.walk.WalkStep.Part;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

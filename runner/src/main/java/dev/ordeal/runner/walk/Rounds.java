@@ -1,10 +1,10 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
-import dev.ordeal.harness.walk.Walk.Position;
-import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.runner.walk.Walk.Position;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
-import dev.ordeal.harness.walk.WalkStep.Part;
-import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
 import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.runner.walk.WalkStep.Part;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
 import dev.ordeal.harness.target.PodFault;
-import dev.ordeal.harness.walk.WalkStep.Part;
-import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.walk.WalkStep.Part;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
 import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.nemesis.Faults;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
-import static dev.ordeal.harness.walk.Rounds.without;
+import static dev.ordeal.runner.walk.Rounds.without;
 
-import dev.ordeal.harness.walk.Term.Restart;
-import dev.ordeal.harness.walk.Term.Stage;
-import dev.ordeal.harness.walk.WalkStep.Part;
-import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.runner.walk.Term.Restart;
+import dev.ordeal.runner.walk.Term.Stage;
+import dev.ordeal.runner.walk.WalkStep.Part;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.runner.walk.WalkText;
 
 /**
  * Notices that the nodes of a long walk work hard and serve no request. Virtual time then passes so

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
 /** Guesses the leader from recent traffic, because asking the nodes would change the trial. */
 final class LeaderGuess {

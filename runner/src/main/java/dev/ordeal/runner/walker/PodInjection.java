@@ -1,9 +1,9 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.JsonValue;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.walk.ProbeSteps;
+import dev.ordeal.runner.walk.ProbeSteps;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.StoppedNodes;
-import dev.ordeal.harness.drive.Supervisor;
-import dev.ordeal.harness.drive.walk.WalkClients.Request;
-import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.environments.Liveness;
+import dev.ordeal.environments.SimulatedPrograms;
 import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.phases.StoppedNodes;
+import dev.ordeal.runner.phases.Supervisor;
+import dev.ordeal.runner.walker.WalkClients.Request;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.Victims;
-import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.Trigger;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.environments.SimulatedPrograms;
 import dev.ordeal.nemesis.ProcessFault;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.phases.Victims;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.Trigger;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkStep.Scheduled;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkStep;
 
 /** A step, with the time and the {@link Walker#cost} of the trial when it began. */
 public record TakenStep(WalkStep step, long atNanos, long cost) {

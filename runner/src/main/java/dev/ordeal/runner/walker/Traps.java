@@ -1,9 +1,9 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.RoleEvent;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.RoleEvent;
+import dev.ordeal.runner.walk.StepText;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.nemesis.OperatorAction.Verb;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.phases.Doubt;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

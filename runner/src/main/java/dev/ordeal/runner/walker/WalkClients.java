@@ -1,9 +1,9 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
 import dev.ordeal.check.Linearizability;
-import dev.ordeal.harness.drive.ClientThreads;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
+import dev.ordeal.runner.phases.ClientThreads;
 import dev.ordeal.workload.Completion;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Step;

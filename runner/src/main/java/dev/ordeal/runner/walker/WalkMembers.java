@@ -1,9 +1,5 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.walk.WalkActions.Pending;
-import dev.ordeal.harness.drive.walk.WalkActions.Turn;
 import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.ActionFault;
@@ -11,6 +7,10 @@ import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.nemesis.OperatorAction.Verb;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.phases.Doubt;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walker.WalkActions.Pending;
+import dev.ordeal.runner.walker.WalkActions.Turn;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

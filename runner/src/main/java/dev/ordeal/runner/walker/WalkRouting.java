@@ -1,9 +1,9 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.walk.WalkClients.Request;
-import dev.ordeal.harness.environment.Liveness.Serving;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.environments.Liveness.Serving;
+import dev.ordeal.runner.phases.RunningTrial;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walker.WalkClients.Request;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,5 +1,5 @@
 /**
- * Carries out the steps of a walk. Read first: {@link dev.ordeal.harness.drive.walk.Walker}, then
- * {@link dev.ordeal.harness.drive.walk.FaultInjector}, which simulation tests use too.
+ * Carries out the steps of a walk. Read first: {@link dev.ordeal.runner.walker.Walker}, then {@link
+ * dev.ordeal.runner.walker.FaultInjector}, which simulation tests use too.
  */
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;

@@ -1,23 +1,23 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.environments.docker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.docker.cluster.Engine;
+import dev.ordeal.environments.docker.cluster.Exec;
+import dev.ordeal.environments.docker.cluster.KernelCheck;
+import dev.ordeal.environments.docker.cluster.Labels;
+import dev.ordeal.environments.docker.cluster.NodeAccess;
+import dev.ordeal.environments.docker.cluster.NodeLogs;
+import dev.ordeal.environments.docker.cluster.NodeNetwork;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.docker.cluster.Engine;
-import dev.ordeal.harness.environment.docker.cluster.Exec;
-import dev.ordeal.harness.environment.docker.cluster.KernelCheck;
-import dev.ordeal.harness.environment.docker.cluster.Labels;
-import dev.ordeal.harness.environment.docker.cluster.NodeAccess;
-import dev.ordeal.harness.environment.docker.cluster.NodeLogs;
-import dev.ordeal.harness.environment.docker.cluster.NodeNetwork;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.local.CutObserver.Observation;
+import dev.ordeal.environments.local.link.Direction;
+import dev.ordeal.environments.local.link.LinkNetwork;
+import dev.ordeal.environments.local.link.Traffic;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.local.CutObserver.Observation;
-import dev.ordeal.harness.environment.local.link.Direction;
-import dev.ordeal.harness.environment.local.link.LinkNetwork;
-import dev.ordeal.harness.environment.local.link.Traffic;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.io.IOException;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.Leftover;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.ServerSocket;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import static dev.ordeal.harness.environment.local.TinyTrial.THREE;
-import static dev.ordeal.harness.environment.local.TinyTrial.status;
+import static dev.ordeal.environments.local.TinyTrial.THREE;
+import static dev.ordeal.environments.local.TinyTrial.status;
 import static dev.ordeal.nemesis.Evidence.Status.INSTALLED;
 import static dev.ordeal.nemesis.Evidence.Status.REFUSED;
 import static dev.ordeal.nemesis.Evidence.Status.UNOBSERVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import static dev.ordeal.harness.environment.local.TinyTrial.status;
+import static dev.ordeal.environments.local.TinyTrial.status;
 import static dev.ordeal.nemesis.Evidence.Status.INSTALLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.nemesis.Cluster;
 import java.util.List;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import static dev.ordeal.harness.environment.local.TinyTrial.status;
+import static dev.ordeal.environments.local.TinyTrial.status;
 import static dev.ordeal.nemesis.Evidence.Status.INSTALLED;
 import static dev.ordeal.nemesis.Evidence.Status.PARTLY;
 import static dev.ordeal.nemesis.Evidence.Status.UNOBSERVED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.Leftover;
+import dev.ordeal.environments.LoopDevices;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.environment.LoopDevices;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.testing.Needs;

@@ -1,16 +1,16 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
-import static dev.ordeal.harness.environment.local.TinyTrial.status;
+import static dev.ordeal.environments.local.TinyTrial.status;
 import static dev.ordeal.nemesis.Evidence.Status.INSTALLED;
 import static dev.ordeal.nemesis.Evidence.Status.PARTLY;
 import static dev.ordeal.nemesis.Evidence.Status.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.Leftover;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.nemesis.Cluster;

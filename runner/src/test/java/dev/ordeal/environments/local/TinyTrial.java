@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.environments.local;
 
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.observed;
+package dev.ordeal.environments.observed;
 
+import dev.ordeal.environments.Deployment;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Fault;

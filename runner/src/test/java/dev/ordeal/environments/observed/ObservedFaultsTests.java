@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.observed;
+package dev.ordeal.environments.observed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.docker.compose.TestEngine;
+import dev.ordeal.environments.local.LocalEnvironment;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
-import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;

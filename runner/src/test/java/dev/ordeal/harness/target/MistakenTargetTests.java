@@ -4,8 +4,8 @@ import static dev.ordeal.harness.Environments.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Unready;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive.client;
+package dev.ordeal.runner.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

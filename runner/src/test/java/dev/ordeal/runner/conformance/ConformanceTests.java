@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner.conformance;
+package dev.ordeal.runner.conformance;
 
 import static dev.ordeal.harness.Environments.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;

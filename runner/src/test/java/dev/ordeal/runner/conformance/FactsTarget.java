@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner.conformance;
+package dev.ordeal.runner.conformance;
 
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Launch;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.runner.conformance;
+package dev.ordeal.runner.conformance;
 
-import static dev.ordeal.harness.runner.conformance.Facts.fact;
+import static dev.ordeal.runner.conformance.Facts.fact;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

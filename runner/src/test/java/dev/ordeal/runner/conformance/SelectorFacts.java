@@ -1,7 +1,7 @@
-package dev.ordeal.harness.runner.conformance;
+package dev.ordeal.runner.conformance;
 
-import static dev.ordeal.harness.runner.conformance.Facts.fact;
-import static dev.ordeal.harness.runner.conformance.Facts.thrown;
+import static dev.ordeal.runner.conformance.Facts.fact;
+import static dev.ordeal.runner.conformance.Facts.thrown;
 
 import java.io.IOException;
 import java.nio.channels.Pipe;

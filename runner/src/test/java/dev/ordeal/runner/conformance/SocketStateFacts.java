@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner.conformance;
+package dev.ordeal.runner.conformance;
 
 import java.io.IOException;
 import java.net.InetAddress;

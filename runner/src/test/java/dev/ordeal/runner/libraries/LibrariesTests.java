@@ -1,9 +1,9 @@
-package dev.ordeal.harness.libraries;
+package dev.ordeal.runner.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.libraries.Listed.When;
-import dev.ordeal.harness.libraries.Outcome.Status;
+import dev.ordeal.runner.libraries.Listed.When;
+import dev.ordeal.runner.libraries.Outcome.Status;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;

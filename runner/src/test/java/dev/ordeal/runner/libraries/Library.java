@@ -1,4 +1,4 @@
-package dev.ordeal.harness.libraries;
+package dev.ordeal.runner.libraries;
 
 import dev.ordeal.harness.target.ClassPath;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.libraries;
+package dev.ordeal.runner.libraries;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.libraries;
+package dev.ordeal.runner.libraries;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.libraries;
+package dev.ordeal.runner.libraries;
 
-import dev.ordeal.harness.libraries.Outcome.Status;
+import dev.ordeal.runner.libraries.Outcome.Status;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.Program;
 import dev.ordeal.simulator.Simulation;

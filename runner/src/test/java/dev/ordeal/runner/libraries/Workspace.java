@@ -1,4 +1,4 @@
-package dev.ordeal.harness.libraries;
+package dev.ordeal.runner.libraries;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,26 +1,26 @@
-package dev.ordeal.harness.drive.commands;
+package dev.ordeal.runner.owntests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.docker.compose.TestEngine;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioException;
-import dev.ordeal.harness.scenario.ScenarioReader;
-import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioException;
+import dev.ordeal.runner.scenario.ScenarioReader;
+import dev.ordeal.runner.scenario.ScenarioTrial;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;
@@ -245,7 +245,8 @@ class CommandRunnerTests {
   @Test
   void a_service_that_stays_down_is_quoted_by_its_exception_and_matches_its_earlier_scenarios()
       throws Exception {
-    Path printed = Path.of("../trial/src/test/resources/tracebacks/gunicorn-boot.txt").toRealPath();
+    Path printed =
+        Path.of("../environments/src/test/resources/tracebacks/gunicorn-boot.txt").toRealPath();
     Path override =
         Files.writeString(
             folder.resolve("traceback.yml"),

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.plan;
+package dev.ordeal.runner.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

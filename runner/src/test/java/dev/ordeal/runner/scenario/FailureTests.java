@@ -1,11 +1,11 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.runner.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
-import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.environments.ObservedViolation;
 import dev.ordeal.harness.target.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.walk;
+package dev.ordeal.runner.walk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.drive.walk;
+package dev.ordeal.runner.walker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

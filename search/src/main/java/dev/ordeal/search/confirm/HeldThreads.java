@@ -1,6 +1,6 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
-import dev.ordeal.harness.environment.real.NodeEvents;
+import dev.ordeal.environments.real.NodeEvents;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
-import dev.ordeal.harness.drive.Victims;
-import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.SimulatedState.TimedEvent;
+import dev.ordeal.runner.phases.Victims;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
-import dev.ordeal.harness.drive.Victims;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.runner.phases.Victims;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

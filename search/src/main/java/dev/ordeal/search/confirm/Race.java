@@ -1,8 +1,8 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
-import dev.ordeal.harness.drive.Victims;
-import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.runner.SimulatedState;
+import dev.ordeal.runner.phases.Victims;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
-import dev.ordeal.harness.drive.Victims;
-import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.runner.phases.Victims;
+import dev.ordeal.runner.walk.InjectionText;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
-import dev.ordeal.harness.drive.LivenessFailure;
-import dev.ordeal.harness.drive.StoppedNodes;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.scenario.NodeMapping;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.runner.phases.LivenessFailure;
+import dev.ordeal.runner.phases.StoppedNodes;
+import dev.ordeal.runner.scenario.NodeMapping;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;

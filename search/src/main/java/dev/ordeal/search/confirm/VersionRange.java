@@ -1,8 +1,8 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.maven.MavenArtifacts;
+import dev.ordeal.targetapi.maven.MavenArtifacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

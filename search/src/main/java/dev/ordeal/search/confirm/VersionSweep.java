@@ -1,17 +1,17 @@
-package dev.ordeal.harness.confirm;
+package dev.ordeal.search.confirm;
 
-import static dev.ordeal.harness.scenario.ScenarioVariants.seeded;
+import static dev.ordeal.runner.scenario.ScenarioVariants.seeded;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.report.confirmed.Versions;
 import dev.ordeal.report.confirmed.Versions.Outcome;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioTrial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

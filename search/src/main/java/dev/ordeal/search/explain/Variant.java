@@ -1,7 +1,7 @@
-package dev.ordeal.harness.explain;
+package dev.ordeal.search.explain;
 
-import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.runner.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 

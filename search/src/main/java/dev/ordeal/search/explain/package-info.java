@@ -1,5 +1,5 @@
 /**
  * Leads from a simulated failure towards its cause. Read first: {@link
- * dev.ordeal.harness.explain.Explainer}, which runs a failing scenario with one change at a time.
+ * dev.ordeal.search.explain.Explainer}, which runs a failing scenario with one change at a time.
  */
-package dev.ordeal.harness.explain;
+package dev.ordeal.search.explain;

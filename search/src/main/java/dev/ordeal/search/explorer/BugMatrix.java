@@ -1,11 +1,11 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Shrinker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

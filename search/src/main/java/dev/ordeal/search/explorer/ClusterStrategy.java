@@ -1,6 +1,6 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
-import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.runner.SimulatedTrial;
 import java.time.Duration;
 import java.util.Optional;
 

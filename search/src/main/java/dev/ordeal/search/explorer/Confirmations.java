@@ -1,4 +1,4 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.harness.TrialException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.phases.Doubt;
+import dev.ordeal.runner.scenario.Failure;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;

@@ -1,17 +1,17 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.environments.simulated.jvm.LaunchCheck;
+import dev.ordeal.environments.simulated.jvm.Races;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.LaunchCheck;
-import dev.ordeal.harness.environment.jvm.Races;
-import dev.ordeal.harness.explore.Turns.Turn;
-import dev.ordeal.harness.plan.NemesisText;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.plan.NemesisText;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkText;
+import dev.ordeal.search.explorer.Turns.Turn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

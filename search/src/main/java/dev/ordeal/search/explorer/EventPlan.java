@@ -1,12 +1,12 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.plan.NemesisText;
-import dev.ordeal.harness.runner.TrialScript;
-import dev.ordeal.harness.walk.Aims;
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.RoleEvent;
-import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.runner.TrialScript;
+import dev.ordeal.runner.plan.NemesisText;
+import dev.ordeal.runner.walk.Aims;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.RoleEvent;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.check.explain.Phrases;
 import java.util.List;

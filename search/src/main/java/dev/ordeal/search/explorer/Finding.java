@@ -1,9 +1,9 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.Failure;
 
 /**
  * A failed trial of an exploration.

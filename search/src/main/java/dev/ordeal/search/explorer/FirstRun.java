@@ -1,6 +1,6 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
-import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.RunOutcome;
 import java.time.Duration;
 
 /**

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.compose.ComposeTarget;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import java.util.Map;
 
 /**

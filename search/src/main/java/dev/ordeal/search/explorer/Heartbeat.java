@@ -1,4 +1,4 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import java.time.Duration;
 import java.util.Timer;

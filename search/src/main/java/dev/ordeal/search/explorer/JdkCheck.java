@@ -1,15 +1,15 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.simulated.jvm.ImageJava;
+import dev.ordeal.environments.simulated.jvm.TestBed;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.ImageJava;
-import dev.ordeal.harness.environment.jvm.TestBed;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.target.Judge;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.Shrinker;
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.List;
 
 /** Tries on the images' own JVMs what a search has seen of their programs in the JVM simulator. */

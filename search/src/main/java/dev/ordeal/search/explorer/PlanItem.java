@@ -1,15 +1,15 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.environments.simulated.jvm.Races;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.Races;
-import dev.ordeal.harness.plan.NemesisText;
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.RoleEvent;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.History;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.runner.plan.NemesisText;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.RoleEvent;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkText;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;

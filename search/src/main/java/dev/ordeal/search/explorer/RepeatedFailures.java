@@ -1,7 +1,7 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.walk.EventKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.Shortcut;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Shortcut;
-import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.RunOutcome;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;

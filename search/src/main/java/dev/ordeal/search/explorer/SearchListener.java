@@ -1,11 +1,11 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.Trace;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.Trace;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.RunOutcome;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,16 +1,16 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.Liveness;
+import dev.ordeal.environments.Liveness.OnStall;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.drive.Doubt;
-import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.environment.Liveness.OnStall;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.SelfDriven;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.runner.SelfDriven;
+import dev.ordeal.runner.phases.Doubt;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
 import java.util.List;

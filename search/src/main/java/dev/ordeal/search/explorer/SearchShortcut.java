@@ -1,9 +1,9 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.Shortcut;
+import dev.ordeal.environments.simulated.jvm.ImageJava;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Shortcut;
-import dev.ordeal.harness.environment.jvm.ImageJava;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunStore;
+import dev.ordeal.targetapi.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.simulated.jvm.Races;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.Races;
-import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.runner.walk.WalkText;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;

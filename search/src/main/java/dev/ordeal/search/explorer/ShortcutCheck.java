@@ -1,17 +1,17 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.Shortcut;
+import dev.ordeal.environments.simulated.jvm.ImageJava;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Shortcut;
-import dev.ordeal.harness.environment.jvm.ImageJava;
-import dev.ordeal.harness.runner.SelfDriven;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioVariants;
+import dev.ordeal.runner.SelfDriven;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioVariants;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

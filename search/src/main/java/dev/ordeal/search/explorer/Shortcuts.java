@@ -1,11 +1,11 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.Shortcut;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Shortcut;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.Liveness.OnStall;
+import dev.ordeal.environments.Trace;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Liveness.OnStall;
-import dev.ordeal.harness.environment.Trace;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.RunOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

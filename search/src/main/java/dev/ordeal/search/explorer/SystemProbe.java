@@ -1,14 +1,14 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.Liveness;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.walk.WalkText;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
 import java.util.List;

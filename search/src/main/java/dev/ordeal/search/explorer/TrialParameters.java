@@ -1,13 +1,13 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.simulated.Conditions;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
-import dev.ordeal.harness.environment.sim.Conditions;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Heal;
+import dev.ordeal.runner.walk.WalkText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.ActionVariation.Use;
@@ -6,8 +6,8 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
-import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.runner.walk.OfferedActions;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

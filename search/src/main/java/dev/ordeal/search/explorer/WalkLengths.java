@@ -1,9 +1,9 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
-import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.runner.Course;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.runner.walk.WalkText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,17 +1,17 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.environments.simulated.jvm.DiskModel;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.jvm.DiskModel;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.runner.plan.NemesisText;
+import dev.ordeal.runner.walk.WalkText;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.SetWorkload;
 import dev.ordeal.workload.TransactionWorkloads;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Target;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
-import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.environment.jvm.ImageJava;
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
-import dev.ordeal.harness.environment.jvm.StartDate;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.environments.Liveness;
+import dev.ordeal.environments.simulated.SimEnvironment;
+import dev.ordeal.environments.simulated.jvm.ImageJava;
+import dev.ordeal.environments.simulated.jvm.ProgramWorld;
+import dev.ordeal.environments.simulated.jvm.StartDate;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.List;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.Shortcut;
+import dev.ordeal.environments.Trace;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.Shortcut;
-import dev.ordeal.harness.environment.Trace;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.history.History;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.scenario.RunOutcome;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;

@@ -1,18 +1,18 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialScript;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.walk.Aims;
-import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.RoleEvent;
-import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.runner.Course;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialScript;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.RunOutcome;
+import dev.ordeal.runner.walk.Aims;
+import dev.ordeal.runner.walk.EventKind;
+import dev.ordeal.runner.walk.RoleEvent;
+import dev.ordeal.runner.walk.WalkStep.Way;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.IOException;
 import java.nio.file.Files;

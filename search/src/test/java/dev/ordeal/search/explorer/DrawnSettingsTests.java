@@ -1,4 +1,4 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.runner.scenario.Failure;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.explore;
+package dev.ordeal.search.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.explore.Turns.Turn;
+import dev.ordeal.search.explorer.Turns.Turn;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the last release offered, as the files in {@code release} say. */
+/** What the manual promises, as the lists in {@code documented} say. */
 final class Release {
-  static final Path FILES = Path.of("release");
+  static final Path FILES = Path.of("src/test/resources/documented");
 
   /** Tries one line of a list, and throws if that no longer works. */
   interface Attempt {
@@ -35,7 +35,7 @@ final class Release {
         broken.add(line + "   <- " + e.getMessage());
       }
     }
-    failOn(broken, "These lines of support/compatibility/release/" + list + " no longer work");
+    failOn(broken, "These lines of " + FILES.resolve(list) + " no longer work");
   }
 
   /** Fails unless there are no problems. */

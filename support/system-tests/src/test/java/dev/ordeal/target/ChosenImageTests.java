@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.target.etcd.EtcdTarget;

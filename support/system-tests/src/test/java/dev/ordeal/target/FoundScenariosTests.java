@@ -2,16 +2,16 @@ package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioReader;
-import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.InstalledTarget;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.runner.scenario.ScenarioReader;
+import dev.ordeal.runner.scenario.ScenarioTrial;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nightly")
 class FoundScenariosTests {
   static List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("../docs/found"))) {
+    try (Stream<Path> files = Files.list(Path.of("../../docs/found"))) {
       // Those of the subfolder need newer servers than Debian has.
       return files.filter(Files::isRegularFile).sorted().toList();
     }

@@ -6,12 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.target.postgres.PostgresTarget;
 import dev.ordeal.target.redis.RedisTarget;
 import dev.ordeal.testing.Needs;

@@ -2,9 +2,9 @@ package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.Environments;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.target.etcd.EtcdTarget;
 import dev.ordeal.testing.Needs;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.junit.OrdealSearch;
 import dev.ordeal.harness.junit.Search;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.search.Deadline;
-import dev.ordeal.harness.search.Recheck;
-import dev.ordeal.harness.search.ScenarioFile;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Failure;
+import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.search.Deadline;
+import dev.ordeal.search.Recheck;
+import dev.ordeal.search.ScenarioFile;
 import dev.ordeal.testing.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class RecheckedFindingsTests {
   })
   void it_still_fails_on_the_broken_version_and_never_on_the_fixed_one(String bug, String fix)
       throws Exception {
-    Path file = Path.of("../systems/src/main/resources/findings/ZOOKEEPER-" + bug + ".scenario");
+    Path file = Path.of("../../systems/src/main/resources/findings/ZOOKEEPER-" + bug + ".scenario");
     Scenario broken =
         ScenarioFile.read(file, Registry.load())
             .scenario()
@@ -59,7 +59,7 @@ class RecheckedFindingsTests {
       Search search, @TempDir Path known) throws Exception {
     Files.writeString(
         known.resolve("stale.scenario"),
-        Files.readString(Path.of("../docs/found/zookeeper-3.9.3-lost-write.scenario"))
+        Files.readString(Path.of("../../docs/found/zookeeper-3.9.3-lost-write.scenario"))
             .replaceFirst("(?m)^expect .*", "expect nonlinearizable-read: stale read"));
 
     assertThatThrownBy(() ->

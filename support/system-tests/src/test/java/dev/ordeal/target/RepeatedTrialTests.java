@@ -2,12 +2,12 @@ package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.Scenario;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Rounds;

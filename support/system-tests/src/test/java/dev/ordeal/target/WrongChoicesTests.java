@@ -9,7 +9,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.nightly.NightFile;
 import dev.ordeal.harness.nightly.Nightly;
 import dev.ordeal.harness.nightly.Shard;
-import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.runner.registry.Registry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

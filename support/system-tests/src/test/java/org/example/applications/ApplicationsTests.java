@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.Server;
-import dev.ordeal.harness.world.run.TestMethod;
-import dev.ordeal.harness.world.run.TestSearch;
+import dev.ordeal.junit.world.TestMethod;
+import dev.ordeal.junit.world.TestSearch;
+import dev.ordeal.runner.TrialSimulator;
 import dev.ordeal.target.kafka.Kafka;
 import dev.ordeal.target.postgres.Postgres;
 import dev.ordeal.testing.Needs;

@@ -5,9 +5,9 @@ import static dev.ordeal.harness.assertj.OrdealAssertions.assertThat;
 import static dev.ordeal.workload.Workloads.register;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.junit.OrdealTrial;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;

@@ -4,12 +4,12 @@ import static dev.ordeal.workload.Workloads.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.time.Duration;

@@ -367,13 +367,13 @@ public record EtcdTarget(Settings settings)
   public Client client(int process, ClientView view) {
     boolean serializable = settings.get(READS).equals("serializable");
     if (view.workload().equals(WatchWorkload.NAME)) {
-      return new WatchClient(view.address(CLIENT));
+      return new EtcdWatchClient(view.address(CLIENT));
     }
     if (view.workload().equals("lock")) {
       return new LockClient(view.address(CLIENT), settings.get(LEASE));
     }
     return TransactionWorkloads.contains(view.workload())
-        ? new TransactionClient(view.address(CLIENT), serializable, view.workload())
+        ? new EtcdTransactionClient(view.address(CLIENT), serializable, view.workload())
         : new EtcdClient(view.address(CLIENT), serializable);
   }
 

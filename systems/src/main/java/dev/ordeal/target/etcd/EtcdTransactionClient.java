@@ -23,14 +23,14 @@ import java.util.Map;
  * <p>It reports the revision of each register that it read or wrote, so that the order of all
  * writes is known. Lists show their order themselves.
  */
-final class TransactionClient extends BlockingClient<JsonHttp> {
+final class EtcdTransactionClient extends BlockingClient<JsonHttp> {
   private final JsonMapper json = new JsonMapper();
   private final StoredText stored = new StoredText();
   private final HostPort node;
   private final boolean serializableReads;
   private final boolean lists;
 
-  TransactionClient(HostPort node, boolean serializableReads, String workload) {
+  EtcdTransactionClient(HostPort node, boolean serializableReads, String workload) {
     this.node = node;
     this.serializableReads = serializableReads;
     this.lists = TransactionWorkloads.hasLists(workload);

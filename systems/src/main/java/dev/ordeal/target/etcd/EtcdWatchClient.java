@@ -20,7 +20,7 @@ import java.util.OptionalLong;
  * Changes a key and watches it. The watch stays open between operations. etcd promises every event
  * from any revision on, unless it says that the revision is compacted.
  */
-final class WatchClient extends BlockingClient<WatchClient.Connection> {
+final class EtcdWatchClient extends BlockingClient<EtcdWatchClient.Connection> {
   /** A node serves the watches that are behind every 100 ms. */
   private static final int FIRST_MILLIS = 250;
 
@@ -31,7 +31,7 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
 
   private final HostPort node;
 
-  WatchClient(HostPort node) {
+  EtcdWatchClient(HostPort node) {
     this.node = node;
   }
 

@@ -47,11 +47,11 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget, Jo
           "5.3.8",
           "Version of the members, from Maven Central");
 
-  private static final Setting<Writes> WRITES =
+  private static final Setting<HazelcastWrites> WRITES =
       new Setting<>(
           "writes",
-          ValueType.oneOf(Writes.class),
-          Writes.ONCE,
+          ValueType.oneOf(HazelcastWrites.class),
+          HazelcastWrites.ONCE,
           "Execute a write once, or repeat it if its outcome was lost (not linearizable)");
 
   private static final Setting<Integer> HEARTBEAT =

@@ -74,7 +74,7 @@ final class MemberConfig {
    * @param heartbeatMillis how often a leader shows that it is there
    * @param removalSeconds how long a member is missing before the others replace it
    */
-  static String of(NodeView view, Writes writes, int heartbeatMillis, int removalSeconds) {
+  static String of(NodeView view, HazelcastWrites writes, int heartbeatMillis, int removalSeconds) {
     HostPort client = view.bind(HazelcastTarget.CLIENT);
     String members =
         view.nodes().stream().map(node -> member(view, node)).collect(Collectors.joining(", "));
@@ -87,7 +87,7 @@ final class MemberConfig {
         client.port(),
         view.bind(HazelcastTarget.STATUS).port(),
         view.nodes().size(),
-        writes == Writes.ONCE,
+        writes == HazelcastWrites.ONCE,
         removalSeconds,
         heartbeatMillis,
         heartbeatMillis);

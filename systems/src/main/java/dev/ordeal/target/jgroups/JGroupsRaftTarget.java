@@ -41,11 +41,11 @@ public record JGroupsRaftTarget(Settings settings) implements ManagedRaftTarget 
   private static final Setting<String> VERSION =
       RaftTarget.versionSetting("1.1.4.Final", "1\\.\\d{1,3}\\.\\d{1,3}(\\.\\w+)?");
 
-  private static final Setting<Reads> READS =
+  private static final Setting<JGroupsReads> READS =
       new Setting<>(
           "reads",
-          ValueType.oneOf(Reads.class),
-          Reads.LOG,
+          ValueType.oneOf(JGroupsReads.class),
+          JGroupsReads.LOG,
           "Read by a command in the log, by a read-only command, or from the local node (may be"
               + " stale)");
 
@@ -90,7 +90,7 @@ public record JGroupsRaftTarget(Settings settings) implements ManagedRaftTarget 
 
   /** Rejects a way to read that the version does not have. */
   public JGroupsRaftTarget {
-    if (settings.get(READS) == Reads.GET && !hasGet(settings)) {
+    if (settings.get(READS) == JGroupsReads.GET && !hasGet(settings)) {
       throw new IllegalArgumentException(
           "reads=get needs jgroups-raft 1.1.2 or newer, found " + settings.get(VERSION));
     }
@@ -125,7 +125,7 @@ public record JGroupsRaftTarget(Settings settings) implements ManagedRaftTarget 
   public List<Variation<?>> variations() {
     return List.of(
         new Variation<>(MACHINE, List.of("library")),
-        new Variation<>(READS, List.of(hasGet(settings) ? Reads.GET : Reads.LOG)),
+        new Variation<>(READS, List.of(hasGet(settings) ? JGroupsReads.GET : JGroupsReads.LOG)),
         new Variation<>(LOG_SIZE, List.of(50, 200, 1_000)),
         new Variation<>(RESEND, List.of(100)),
         new Variation<>(PRE_VOTE, List.of(true)),

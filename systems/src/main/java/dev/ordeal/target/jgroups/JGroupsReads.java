@@ -1,7 +1,7 @@
 package dev.ordeal.target.jgroups;
 
 /** How a client reads a value. */
-enum Reads {
+enum JGroupsReads {
   /** By a command in the replicated log, like a write: never stale. */
   LOG,
   /** By a read-only command, which the leader answers after a round of messages: never stale. */

@@ -30,7 +30,7 @@ public final class Kafka {
                 launch.file(
                     KafkaTarget.CONFIG,
                     launch.files().get(KafkaTarget.CONFIG)
-                        + ServerConfig.forApplications(brokers)));
+                        + KafkaServerConfig.forApplications(brokers)));
     return new Role("kafka", brokers, server);
   }
 }

@@ -7,7 +7,7 @@ import dev.ordeal.workload.settings.Settings;
 import java.util.stream.Collectors;
 
 /** Writes the configuration of a node, {@code server.properties}. */
-final class ServerConfig {
+final class KafkaServerConfig {
   private static final String TEMPLATE =
       """
       process.roles=broker,controller
@@ -43,7 +43,7 @@ final class ServerConfig {
       rootLogger.appenderRef.out.ref=out
       """;
 
-  private ServerConfig() {}
+  private KafkaServerConfig() {}
 
   static String of(NodeView view) {
     String voters =

@@ -244,11 +244,11 @@ public record KafkaTarget(Settings settings)
     return Launch.of(server.command(view))
         .file(
             CONFIG,
-            ServerConfig.of(view)
-                + ServerConfig.forGroups(view.nodes().size())
-                + ServerConfig.changes(settings))
+            KafkaServerConfig.of(view)
+                + KafkaServerConfig.forGroups(view.nodes().size())
+                + KafkaServerConfig.changes(settings))
         .file(HOSTS, view.hosts(BROKER))
-        .file(LOGGING, ServerConfig.LOGGING);
+        .file(LOGGING, KafkaServerConfig.LOGGING);
   }
 
   /** Documented by Kafka. */

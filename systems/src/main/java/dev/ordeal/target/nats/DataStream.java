@@ -69,7 +69,7 @@ final class DataStream implements AutoCloseable {
    * @param bytesMax beyond which it refuses messages
    */
   StreamConfiguration configuration(
-      int replicas, boolean keepsAll, Reads reads, OptionalInt bytesMax) {
+      int replicas, boolean keepsAll, NatsReads reads, OptionalInt bytesMax) {
     StreamConfiguration.Builder stream = StreamConfiguration.builder();
     bytesMax.ifPresent(bytes -> stream.maxBytes(bytes).discardPolicy(DiscardPolicy.New));
     return stream
@@ -77,7 +77,7 @@ final class DataStream implements AutoCloseable {
         .subjects(name + ".*")
         .replicas(Math.min(replicas, REPLICAS_MAX))
         .maxMessagesPerSubject(keepsAll ? -1 : 1)
-        .allowDirect(reads == Reads.DIRECT)
+        .allowDirect(reads == NatsReads.DIRECT)
         .build();
   }
 

@@ -11,14 +11,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Reads and writes registers through one server. */
-final class RegisterClient extends JsonRegisterClient<DataStream> {
+final class NatsRegisterClient extends JsonRegisterClient<DataStream> {
   private static final int ATTEMPTS = 10;
 
   private final StreamAccess access;
-  private final Reads reads;
+  private final NatsReads reads;
   private final Deletion deletion;
 
-  RegisterClient(StreamAccess access, Reads reads, Deletion deletion) {
+  NatsRegisterClient(StreamAccess access, NatsReads reads, Deletion deletion) {
     this.deletion = deletion;
     this.access = access;
     this.reads = reads;
@@ -33,8 +33,8 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
   protected String read(DataStream stream, String key)
       throws IOException, JetStreamApiException, InterruptedException, RefusedException {
     Optional<MessageInfo> latest =
-        reads == Reads.QUORUM ? stream.confirmedLatest(key) : stream.latest(key);
-    return latest.map(RegisterClient::text).orElse(null);
+        reads == NatsReads.QUORUM ? stream.confirmedLatest(key) : stream.latest(key);
+    return latest.map(NatsRegisterClient::text).orElse(null);
   }
 
   @Override
@@ -59,7 +59,7 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
       throws IOException, JetStreamApiException, InterruptedException, RefusedException {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Optional<MessageInfo> latest = stream.latest(key);
-      if (!holds(latest, expected) && reads == Reads.QUORUM) {
+      if (!holds(latest, expected) && reads == NatsReads.QUORUM) {
         // A leader that was deposed may have answered.
         latest = stream.confirmedLatest(key);
       }
@@ -75,7 +75,7 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
   }
 
   private static boolean holds(Optional<MessageInfo> latest, String expected) {
-    return Objects.equals(expected, latest.map(RegisterClient::text).orElse(null));
+    return Objects.equals(expected, latest.map(NatsRegisterClient::text).orElse(null));
   }
 
   private static String text(MessageInfo message) {

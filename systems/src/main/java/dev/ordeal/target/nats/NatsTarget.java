@@ -47,11 +47,11 @@ public record NatsTarget(Settings settings)
   private static final String ROUTE = "route";
   private static final String SET = "set";
 
-  private static final Setting<Reads> READS =
+  private static final Setting<NatsReads> READS =
       new Setting<>(
           "reads",
-          ValueType.oneOf(Reads.class),
-          Reads.QUORUM,
+          ValueType.oneOf(NatsReads.class),
+          NatsReads.QUORUM,
           "Read with a quorum, or from any server (may be stale)");
 
   /** How many servers keep the data. */
@@ -286,7 +286,7 @@ public record NatsTarget(Settings settings)
   Client client(ClientView view, StreamAccess access) {
     return view.workload().equals(SET)
         ? new SetClient(access)
-        : new RegisterClient(access, settings.get(READS), settings.get(DELETION));
+        : new NatsRegisterClient(access, settings.get(READS), settings.get(DELETION));
   }
 
   @Override

@@ -52,14 +52,14 @@ public interface Database {
    */
   default Client client(String workload, Isolation isolation) {
     if (TransactionWorkloads.contains(workload)) {
-      return new TransactionClient(this, this::connectForChanges, isolation, workload);
+      return new SqlTransactionClient(this, this::connectForChanges, isolation, workload);
     }
-    return workload.equals("bank") ? new BankClient(this, isolation) : new RegisterClient(this);
+    return workload.equals("bank") ? new BankClient(this, isolation) : new SqlRegisterClient(this);
   }
 
   /** Returns a client for transactions at the server that answers reads. */
   default Client readOnlyTransactions(String workload, Isolation isolation) {
-    return new TransactionClient(this, this::connectForReads, isolation, workload);
+    return new SqlTransactionClient(this, this::connectForReads, isolation, workload);
   }
 
   /**

@@ -6,11 +6,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Reads and writes registers, each a row with a text. */
-final class RegisterClient extends JsonRegisterClient<RegisterClient.Connections> {
+final class SqlRegisterClient extends JsonRegisterClient<SqlRegisterClient.Connections> {
   private final Database database;
 
   /** Creates a client, which connects at the first operation. */
-  RegisterClient(Database database) {
+  SqlRegisterClient(Database database) {
     this.database = database;
   }
 

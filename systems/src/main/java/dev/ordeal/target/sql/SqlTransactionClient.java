@@ -6,11 +6,11 @@ import java.sql.Connection;
 import java.util.concurrent.Callable;
 
 /** Executes the steps of an operation {@code txn} in one transaction. */
-final class TransactionClient extends IsolatedClient {
+final class SqlTransactionClient extends IsolatedClient {
   private final SqlTransactions transactions;
 
   /** Creates a client, which connects at the first operation. */
-  TransactionClient(
+  SqlTransactionClient(
       Database database, Callable<Connection> server, Isolation isolation, String workload) {
     super(database, server, isolation);
     this.transactions =

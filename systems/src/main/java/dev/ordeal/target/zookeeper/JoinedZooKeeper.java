@@ -23,7 +23,8 @@ final class JoinedZooKeeper extends JoinedTarget {
   }
 
   private boolean mayCreate(ClientView view) throws IOException {
-    try (Session session = new Session(view.address(ZooKeeperTarget.CLIENT), Writes.SINGLE)) {
+    try (Session session =
+        new Session(view.address(ZooKeeperTarget.CLIENT), ZooKeeperWrites.SINGLE)) {
       Code code = session.create("/" + runName(), "").toCompletableFuture().join().code();
       admitted =
           switch (code) {

@@ -40,10 +40,10 @@ final class Session implements AutoCloseable {
   private final AtomicInteger connections = new AtomicInteger();
 
   private final ZooKeeper library;
-  private final Writes writes;
+  private final ZooKeeperWrites writes;
 
   /** Begins to connect; does not wait for it. */
-  Session(HostPort server, Writes writes) throws IOException {
+  Session(HostPort server, ZooKeeperWrites writes) throws IOException {
     this.writes = writes;
     ZKClientConfig config = new ZKClientConfig();
     config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
@@ -76,7 +76,7 @@ final class Session implements AutoCloseable {
 
   /** Replaces the content of a znode that still has this version. */
   CompletionStage<Reply> set(String path, String content, int version) {
-    if (writes == Writes.MULTI) {
+    if (writes == ZooKeeperWrites.MULTI) {
       return multi(Op.setData(path, content.getBytes(UTF_8), version));
     }
     Request request = new Request();
@@ -91,7 +91,7 @@ final class Session implements AutoCloseable {
 
   /** Creates a znode. */
   CompletionStage<Reply> create(String path, String content) {
-    if (writes == Writes.MULTI) {
+    if (writes == ZooKeeperWrites.MULTI) {
       return multi(
           Op.create(
               path, content.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
@@ -109,7 +109,7 @@ final class Session implements AutoCloseable {
 
   /** Deletes a znode, whatever its version. */
   CompletionStage<Reply> delete(String path) {
-    if (writes == Writes.MULTI) {
+    if (writes == ZooKeeperWrites.MULTI) {
       return multi(Op.delete(path, ANY_VERSION));
     }
     Request request = new Request();

@@ -39,11 +39,11 @@ final class ZooKeeperClient implements Client {
   private final ObjectMapper json = new ObjectMapper();
   private final StoredText stored = new StoredText();
   private final HostPort server;
-  private final Reads reads;
-  private final Writes writes;
+  private final ZooKeeperReads reads;
+  private final ZooKeeperWrites writes;
   private Session session;
 
-  ZooKeeperClient(HostPort server, Reads reads, Writes writes) {
+  ZooKeeperClient(HostPort server, ZooKeeperReads reads, ZooKeeperWrites writes) {
     this.server = server;
     this.reads = reads;
     this.writes = writes;

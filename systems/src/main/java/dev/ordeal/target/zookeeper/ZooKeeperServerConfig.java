@@ -6,7 +6,7 @@ import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 
 /** Writes the configuration of a server, {@code zoo.cfg}. */
-final class ServerConfig {
+final class ZooKeeperServerConfig {
   /** In ticks: how long a follower may take to connect to a new leader and load its data. */
   private static final int INIT_TICKS = 10;
 
@@ -15,7 +15,7 @@ final class ServerConfig {
 
   private static final int LOG_ALLOCATION_KILOBYTES = 64;
 
-  private ServerConfig() {}
+  private ZooKeeperServerConfig() {}
 
   /**
    * Returns the configuration.

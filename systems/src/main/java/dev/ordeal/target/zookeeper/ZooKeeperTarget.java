@@ -73,11 +73,11 @@ public record ZooKeeperTarget(Settings settings)
           NEWEST,
           "Version of the servers, from Maven Central");
 
-  private static final Setting<Reads> READS =
+  private static final Setting<ZooKeeperReads> READS =
       new Setting<>(
           "reads",
-          ValueType.oneOf(Reads.class),
-          Reads.QUORUM,
+          ValueType.oneOf(ZooKeeperReads.class),
+          ZooKeeperReads.QUORUM,
           "Read after a quorum has answered, after a sync, or at once (may be stale)");
 
   static final Setting<Integer> TICK =
@@ -101,11 +101,11 @@ public record ZooKeeperTarget(Settings settings)
           true,
           "Whether clients restore their watches when they reconnect (else disableAutoWatchReset)");
 
-  private static final Setting<Writes> WRITES =
+  private static final Setting<ZooKeeperWrites> WRITES =
       new Setting<>(
           "writes",
-          ValueType.oneOf(Writes.class),
-          Writes.SINGLE,
+          ValueType.oneOf(ZooKeeperWrites.class),
+          ZooKeeperWrites.SINGLE,
           "Write by setData and create, or by a multi that contains one of them");
 
   static final Setting<Integer> SNAPSHOT_AFTER =
@@ -195,7 +195,7 @@ public record ZooKeeperTarget(Settings settings)
         new Variation<>(PURGE, List.of(true)),
         new Variation<>(ASYNC_SENDING, List.of(true)),
         new Variation<>(TICK, List.of(200, 2_000)),
-        new Variation<>(WRITES, List.of(Writes.MULTI)));
+        new Variation<>(WRITES, List.of(ZooKeeperWrites.MULTI)));
   }
 
   @Override
@@ -366,8 +366,9 @@ public record ZooKeeperTarget(Settings settings)
     }
     Launch launch =
         Launch.of(admin().configured(server, view).command(view))
-            .file(CONFIG, ServerConfig.of(view, settings, byName || settings.get(RECONFIG)))
-            .dataFile("myid", ServerConfig.id(view, view.node()) + "\n");
+            .file(
+                CONFIG, ZooKeeperServerConfig.of(view, settings, byName || settings.get(RECONFIG)))
+            .dataFile("myid", ZooKeeperServerConfig.id(view, view.node()) + "\n");
     return byName ? launch.file(HOSTS, view.hosts(ELECTION)) : launch;
   }
 
@@ -389,7 +390,8 @@ public record ZooKeeperTarget(Settings settings)
   @Override
   public Client client(int process, ClientView view) {
     if (view.workload().equals(WatchWorkload.NAME)) {
-      return new WatchClient(view.address(CLIENT), settings.get(REWATCH), settings.get(PERSISTENT));
+      return new ZooKeeperWatchClient(
+          view.address(CLIENT), settings.get(REWATCH), settings.get(PERSISTENT));
     }
     return new ZooKeeperClient(view.address(CLIENT), settings.get(READS), settings.get(WRITES));
   }

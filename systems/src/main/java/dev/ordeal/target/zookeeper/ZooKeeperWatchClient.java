@@ -38,7 +38,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
  * <p>A deleted znode has no zxid. So each change also writes its value to the parent, whose zxid is
  * the revision.
  */
-final class WatchClient extends BlockingClient<WatchClient.Connection> {
+final class ZooKeeperWatchClient extends BlockingClient<ZooKeeperWatchClient.Connection> {
   /** Long, so that sessions and their watches outlive faults. */
   private static final int SESSION_MILLIS = 30_000;
 
@@ -50,7 +50,7 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
   private final boolean rewatches;
   private final boolean isPersistent;
 
-  WatchClient(HostPort server, boolean rewatches, boolean isPersistent) {
+  ZooKeeperWatchClient(HostPort server, boolean rewatches, boolean isPersistent) {
     this.isPersistent = isPersistent;
     this.rewatches = rewatches;
     this.server = server;

@@ -2,8 +2,8 @@ package dev.ordeal.target.galera;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.search.explorer.ExplorationSpace;
 import dev.ordeal.workload.RegisterWorkload;
 import org.junit.jupiter.api.Test;
 

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.junit.OrdealTrial;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.Call;
+import dev.ordeal.runner.registry.Registry;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -51,9 +51,9 @@ class JGroupsRaftTargetTests {
 
     assertThatThrownBy(() -> old.with(Map.of("reads", "get")))
         .hasMessage("reads=get needs jgroups-raft 1.1.2 or newer, found 1.1.1.Final");
-    assertThat(old.variations()).noneMatch(each -> each.values().contains(Reads.GET));
+    assertThat(old.variations()).noneMatch(each -> each.values().contains(JGroupsReads.GET));
     assertThat(new JGroupsRaftTarget().variations())
-        .anyMatch(each -> each.values().contains(Reads.GET));
+        .anyMatch(each -> each.values().contains(JGroupsReads.GET));
   }
 
   @Test

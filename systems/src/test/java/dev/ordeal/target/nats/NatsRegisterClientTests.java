@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client reports a value, or a mismatch, only if the register surely held it. */
-class RegisterClientTests {
+class NatsRegisterClientTests {
   private static final String STORED = "{\"stream\":\"data\",\"seq\":9}";
   private static final String INFO =
       "INFO {\"version\":\"%s\",\"proto\":1,\"headers\":true,\"jetstream\":true,"
@@ -125,9 +125,9 @@ class RegisterClientTests {
       Operation operation, String version, Supplier<String> held, Supplier<String> answers)
       throws IOException {
     try (MockServer server = new MockServer(socket -> serve(socket, version, held, answers));
-        RegisterClient client =
-            new RegisterClient(
-                new StreamAccess(server.address()), Reads.QUORUM, Deletion.MESSAGE)) {
+        NatsRegisterClient client =
+            new NatsRegisterClient(
+                new StreamAccess(server.address()), NatsReads.QUORUM, Deletion.MESSAGE)) {
       return client.invoke(operation).toCompletableFuture().join();
     }
   }

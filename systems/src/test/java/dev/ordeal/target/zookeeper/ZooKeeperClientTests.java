@@ -54,9 +54,10 @@ class ZooKeeperClientTests {
     }
   }
 
-  private static Completion invoke(int port, Reads reads, Operation operation) throws Exception {
+  private static Completion invoke(int port, ZooKeeperReads reads, Operation operation)
+      throws Exception {
     try (Client client =
-        new ZooKeeperClient(new HostPort("127.0.0.1", port), reads, Writes.SINGLE)) {
+        new ZooKeeperClient(new HostPort("127.0.0.1", port), reads, ZooKeeperWrites.SINGLE)) {
       return client.invoke(operation).toCompletableFuture().get(1, TimeUnit.MINUTES);
     }
   }
@@ -68,7 +69,7 @@ class ZooKeeperClientTests {
       unused = socket.getLocalPort();
     }
     for (Operation operation : List.of(READ, WRITE, CAS)) {
-      Completion completion = invoke(unused, Reads.QUORUM, operation);
+      Completion completion = invoke(unused, ZooKeeperReads.QUORUM, operation);
 
       assertThat(completion.type()).as(operation.f()).isEqualTo(EventType.FAIL);
       assertThat(completion.error()).endsWith("not sent: not connected");
@@ -78,14 +79,14 @@ class ZooKeeperClientTests {
   @Test
   void a_write_without_an_answer_is_indeterminate_but_a_read_has_failed() throws Exception {
     try (ServerSocket server = serverThatHangsUp()) {
-      Completion write = invoke(server.getLocalPort(), Reads.LOCAL, WRITE);
+      Completion write = invoke(server.getLocalPort(), ZooKeeperReads.LOCAL, WRITE);
       assertThat(write).isEqualTo(Completion.info(7L, "connection lost"));
 
-      for (Reads reads : Reads.values()) {
+      for (ZooKeeperReads reads : ZooKeeperReads.values()) {
         Completion read = invoke(server.getLocalPort(), reads, READ);
         assertThat(read).isEqualTo(Completion.fail(null, "connection lost"));
       }
-      Completion cas = invoke(server.getLocalPort(), Reads.LOCAL, CAS);
+      Completion cas = invoke(server.getLocalPort(), ZooKeeperReads.LOCAL, CAS);
       assertThat(cas)
           .isEqualTo(Completion.fail(CAS.value(), "the read before failed: connection lost"));
     }
@@ -93,9 +94,9 @@ class ZooKeeperClientTests {
 
   @Test
   void an_unknown_function_and_a_malformed_cas_are_not_sent() throws Exception {
-    assertThat(invoke(1, Reads.LOCAL, new Operation("pop", "k", null)).error())
+    assertThat(invoke(1, ZooKeeperReads.LOCAL, new Operation("pop", "k", null)).error())
         .isEqualTo("not sent: target zookeeper has no function pop");
-    assertThat(invoke(1, Reads.LOCAL, new Operation("cas", "k", 3L)).error())
+    assertThat(invoke(1, ZooKeeperReads.LOCAL, new Operation("cas", "k", 3L)).error())
         .isEqualTo("not sent: a cas carries [expected, new], not 3");
   }
 }

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.target;
 
-import dev.ordeal.harness.log.Log;
-import dev.ordeal.harness.target.request.SentRequests;
 import dev.ordeal.history.Operation;
+import dev.ordeal.targetapi.log.Log;
+import dev.ordeal.targetapi.request.SentRequests;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import dev.ordeal.workload.RefusedException;

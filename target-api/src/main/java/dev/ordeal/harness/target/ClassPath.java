@@ -1,6 +1,6 @@
 package dev.ordeal.harness.target;
 
-import dev.ordeal.harness.target.maven.MavenArtifacts;
+import dev.ordeal.targetapi.maven.MavenArtifacts;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

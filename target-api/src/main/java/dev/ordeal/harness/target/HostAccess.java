@@ -1,7 +1,7 @@
 package dev.ordeal.harness.target;
 
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.targetapi.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

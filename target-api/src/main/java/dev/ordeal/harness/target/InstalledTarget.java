@@ -1,6 +1,6 @@
 package dev.ordeal.harness.target;
 
-import dev.ordeal.harness.installed.ProgramPath;
+import dev.ordeal.targetapi.installed.ProgramPath;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.ValueType;
 import java.nio.file.Path;

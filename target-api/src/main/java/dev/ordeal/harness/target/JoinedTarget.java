@@ -1,6 +1,6 @@
 package dev.ordeal.harness.target;
 
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.targetapi.log.Log;
 import dev.ordeal.workload.Client;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.ordeal.harness.target;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.ordeal.harness.target.request.SentRequests;
-import dev.ordeal.harness.target.request.SingleRequest;
+import dev.ordeal.targetapi.request.SentRequests;
+import dev.ordeal.targetapi.request.SingleRequest;
 import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
 import java.net.ConnectException;

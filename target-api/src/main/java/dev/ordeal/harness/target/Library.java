@@ -1,6 +1,6 @@
 package dev.ordeal.harness.target;
 
-import dev.ordeal.harness.target.maven.FetchedLibraries;
+import dev.ordeal.targetapi.maven.FetchedLibraries;
 import java.util.Optional;
 
 /**

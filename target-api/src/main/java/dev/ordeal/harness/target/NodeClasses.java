@@ -1,6 +1,6 @@
 package dev.ordeal.harness.target;
 
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.targetapi.installed.UserCache;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.net.URISyntaxException;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.target;
 
-import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.targetapi.installed.ProgramPath;
 import dev.ordeal.workload.settings.Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -122,28 +122,18 @@ public final class Server implements SearchableTarget {
   }
 
   /**
-   * Returns the class path of the tests without Ordeal's jars trial and harness, which would
+   * Returns the class path of the tests without Ordeal's library and harness, which would
    * reconfigure the program's logging.
    */
   public static ClassPath projectClassPath() {
-    List<Path> own = ownJars().files();
+    List<Path> own = OwnCode.files();
     return ClassPath.of(
         ClassPath.ofThisProgram().files().stream()
             .filter(
                 entry -> Files.exists(entry) && own.stream().noneMatch(each -> isSame(entry, each)))
-            // A replay has the project's jar besides the runnable one.
-            .filter(entry -> !entry.toString().matches(".*/dev[./]ordeal/trial/\\d.*"))
+            // A replay has the project's jars besides the runnable one.
+            .filter(entry -> !OwnCode.isInRepository(entry))
             .toArray(Path[]::new));
-  }
-
-  private static ClassPath ownJars() {
-    ClassPath trial = ClassPath.of().withClassesOf(Server.class);
-    try {
-      return trial.withClassesOf(
-          Class.forName("dev.ordeal.harness.cli.Ordeal", false, Server.class.getClassLoader()));
-    } catch (ClassNotFoundException e) {
-      return trial;
-    }
   }
 
   private static boolean isSame(Path one, Path other) {

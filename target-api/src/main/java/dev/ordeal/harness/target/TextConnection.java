@@ -2,7 +2,7 @@ package dev.ordeal.harness.target;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.target.request.SentRequests;
+import dev.ordeal.targetapi.request.SentRequests;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;

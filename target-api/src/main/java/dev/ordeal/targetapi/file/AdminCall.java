@@ -1,11 +1,11 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.installed.CommandResult;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
-import dev.ordeal.harness.target.request.SingleRequest;
+import dev.ordeal.targetapi.installed.CommandResult;
+import dev.ordeal.targetapi.request.SingleRequest;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.targetapi.yaml.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

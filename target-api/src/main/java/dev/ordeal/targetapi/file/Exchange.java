@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 /** The last request of a client and its answer, for error messages. */
 final class Exchange {

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Fields;
+import dev.ordeal.targetapi.yaml.Fields;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.Survives;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import dev.ordeal.workload.settings.Nearest;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;

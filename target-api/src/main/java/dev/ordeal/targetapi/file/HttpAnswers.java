@@ -1,12 +1,12 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.target.request.SingleRequest.Answer;
+import dev.ordeal.targetapi.request.SingleRequest.Answer;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.target.request.SingleRequest;
+import dev.ordeal.targetapi.request.SingleRequest;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.DamagedValueException;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.RefusedLogin;
-import dev.ordeal.harness.target.file.HttpAnswers.Meaning;
-import dev.ordeal.harness.target.request.SingleRequest;
-import dev.ordeal.harness.target.request.SingleRequest.Answer;
+import dev.ordeal.targetapi.file.HttpAnswers.Meaning;
+import dev.ordeal.targetapi.request.SingleRequest;
+import dev.ordeal.targetapi.request.SingleRequest.Answer;
 import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.FileException;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.targetapi.installed.SharedFiles;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.FileException;
+import dev.ordeal.targetapi.yaml.Value;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

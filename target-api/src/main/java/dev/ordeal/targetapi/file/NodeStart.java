@@ -1,13 +1,13 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import dev.ordeal.workload.settings.Settings;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.LargeValueTarget;

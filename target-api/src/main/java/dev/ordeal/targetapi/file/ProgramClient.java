@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,14 +6,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.ordeal.harness.installed.ProcessTree;
-import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.text.Limits;
+import dev.ordeal.targetapi.installed.ProcessTree;
+import dev.ordeal.targetapi.log.Log;
 import dev.ordeal.workload.RefusedException;
 import java.io.BufferedReader;
 import java.io.EOFException;

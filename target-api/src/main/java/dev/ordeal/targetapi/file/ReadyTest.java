@@ -1,9 +1,9 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Probe;
-import dev.ordeal.harness.target.request.SingleRequest;
+import dev.ordeal.targetapi.request.SingleRequest;
+import dev.ordeal.targetapi.yaml.Value;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.CheckedTarget;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Fields;
-import dev.ordeal.harness.file.Value;
+import dev.ordeal.targetapi.yaml.Fields;
+import dev.ordeal.targetapi.yaml.Value;
 import dev.ordeal.workload.TransactionWorkloads;
 import java.nio.file.Path;
 import java.sql.SQLException;

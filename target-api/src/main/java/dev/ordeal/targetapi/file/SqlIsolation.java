@@ -1,7 +1,7 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import dev.ordeal.check.transaction.IsolationLevel;
-import dev.ordeal.harness.file.Value;
+import dev.ordeal.targetapi.yaml.Value;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;

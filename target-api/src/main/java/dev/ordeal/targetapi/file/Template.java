@@ -1,6 +1,6 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Value;
+import dev.ordeal.targetapi.yaml.Value;
 import dev.ordeal.workload.settings.Nearest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

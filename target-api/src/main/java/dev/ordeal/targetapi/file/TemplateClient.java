@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.JsonRegisterClient;

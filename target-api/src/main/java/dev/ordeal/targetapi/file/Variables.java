@@ -1,7 +1,7 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
-import dev.ordeal.harness.file.Value;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.targetapi.yaml.Value;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

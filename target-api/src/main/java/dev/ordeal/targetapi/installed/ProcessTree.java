@@ -1,4 +1,4 @@
-package dev.ordeal.harness.installed;
+package dev.ordeal.targetapi.installed;
 
 import java.util.List;
 import java.util.stream.Stream;

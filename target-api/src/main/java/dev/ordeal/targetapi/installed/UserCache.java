@@ -1,4 +1,4 @@
-package dev.ordeal.harness.installed;
+package dev.ordeal.targetapi.installed;
 
 import java.nio.file.Path;
 

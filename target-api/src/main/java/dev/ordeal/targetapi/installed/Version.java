@@ -1,4 +1,4 @@
-package dev.ordeal.harness;
+package dev.ordeal.targetapi.installed;
 
 /** Tells the version that the build wrote into the jar. */
 public final class Version {

@@ -2,4 +2,4 @@
  * Programs that are installed on this machine. Read {@code ProgramPath}, and {@code CommandResult}
  * to run one.
  */
-package dev.ordeal.harness.installed;
+package dev.ordeal.targetapi.installed;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.log;
+package dev.ordeal.targetapi.log;
 
 import ch.qos.logback.classic.LoggerContext;
 import java.util.Optional;

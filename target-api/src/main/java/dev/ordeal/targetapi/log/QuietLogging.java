@@ -1,4 +1,4 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.targetapi.log;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;

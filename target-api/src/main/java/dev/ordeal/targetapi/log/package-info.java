@@ -1,2 +1,2 @@
 /** Ordeal's own log messages, which need no logging library. */
-package dev.ordeal.harness.log;
+package dev.ordeal.targetapi.log;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.target.maven;
+package dev.ordeal.targetapi.maven;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.installed.UserCache;
-import dev.ordeal.harness.installed.WorkerLauncher;
-import dev.ordeal.harness.log.Log;
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.Simulation;
+import dev.ordeal.targetapi.installed.UserCache;
+import dev.ordeal.targetapi.installed.WorkerLauncher;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

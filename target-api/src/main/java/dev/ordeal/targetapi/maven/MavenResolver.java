@@ -1,8 +1,8 @@
-package dev.ordeal.harness.target.maven;
+package dev.ordeal.targetapi.maven;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.targetapi.log.Log;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;

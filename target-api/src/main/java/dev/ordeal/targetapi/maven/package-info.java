@@ -1,6 +1,5 @@
 /**
- * Finds jars in Maven repositories. Read first: {@link
- * dev.ordeal.harness.target.maven.MavenArtifacts}. Targets use it through {@link
- * dev.ordeal.harness.target.ClassPath}.
+ * Finds jars in Maven repositories. Read first: {@link dev.ordeal.targetapi.maven.MavenArtifacts}.
+ * Targets use it through {@link dev.ordeal.harness.target.ClassPath}.
  */
-package dev.ordeal.harness.target.maven;
+package dev.ordeal.targetapi.maven;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.request;
+package dev.ordeal.targetapi.request;
 
 import java.util.concurrent.Callable;
 

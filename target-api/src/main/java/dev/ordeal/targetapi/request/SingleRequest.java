@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.request;
+package dev.ordeal.targetapi.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,5 +1,5 @@
 /**
  * Commands that are printed for users to paste into a shell. Read first: {@link
- * dev.ordeal.harness.shell.Shell}.
+ * dev.ordeal.targetapi.shell.Shell}.
  */
-package dev.ordeal.harness.shell;
+package dev.ordeal.targetapi.shell;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.target.stdio;
+package dev.ordeal.targetapi.stdio;
 
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.MessageProgram.ProtocolException;
-import dev.ordeal.harness.target.stdio.Rpc.Expected;
 import dev.ordeal.history.Operation;
+import dev.ordeal.targetapi.stdio.Rpc.Expected;
 import dev.ordeal.workload.Completion;
 import java.util.ArrayList;
 import java.util.Arrays;

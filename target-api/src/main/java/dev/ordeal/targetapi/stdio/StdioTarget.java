@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.stdio;
+package dev.ordeal.targetapi.stdio;
 
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Launch;

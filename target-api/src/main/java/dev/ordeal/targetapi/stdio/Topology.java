@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.stdio;
+package dev.ordeal.targetapi.stdio;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.file;
+package dev.ordeal.targetapi.yaml;
 
 import dev.ordeal.history.text.Limits;
 import java.math.BigDecimal;

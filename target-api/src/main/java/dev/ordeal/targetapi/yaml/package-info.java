@@ -1,5 +1,5 @@
 /**
  * Reads YAML files that users write, and reports errors with line and column. Read first: {@link
- * dev.ordeal.harness.file.Yaml}.
+ * dev.ordeal.targetapi.yaml.Yaml}.
  */
-package dev.ordeal.harness.file;
+package dev.ordeal.targetapi.yaml;

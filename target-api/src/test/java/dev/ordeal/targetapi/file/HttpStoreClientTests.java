@@ -1,15 +1,15 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
-import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.target.HostPort;
-import dev.ordeal.harness.target.request.SingleRequest.Answer;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
+import dev.ordeal.targetapi.request.SingleRequest.Answer;
+import dev.ordeal.targetapi.yaml.Yaml;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.io.IOException;

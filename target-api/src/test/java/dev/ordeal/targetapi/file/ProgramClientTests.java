@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.target.file;
+package dev.ordeal.targetapi.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
+import dev.ordeal.targetapi.yaml.Yaml;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.nio.file.Path;

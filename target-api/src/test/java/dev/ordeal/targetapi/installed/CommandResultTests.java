@@ -1,4 +1,4 @@
-package dev.ordeal.harness.installed;
+package dev.ordeal.targetapi.installed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;

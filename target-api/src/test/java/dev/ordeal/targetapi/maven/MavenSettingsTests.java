@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.maven;
+package dev.ordeal.targetapi.maven;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.stdio;
+package dev.ordeal.targetapi.stdio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.file;
+package dev.ordeal.targetapi.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.LaunchProgress;
 import dev.ordeal.harness.target.Target;
 
 /** The images on which Ordeal builds its own, so trials in containers need them. */

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.local.link.ConnectionProbe;
-import dev.ordeal.harness.environment.local.link.Direction;
-import dev.ordeal.harness.environment.local.link.LinkNetwork;
-import dev.ordeal.harness.environment.local.link.LinkPlan;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.local.link.ConnectionProbe;
+import dev.ordeal.environments.local.link.Direction;
+import dev.ordeal.environments.local.link.LinkNetwork;
+import dev.ordeal.environments.local.link.LinkPlan;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.nemesis.Capability;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.RealTimeLoop;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.Unready;
-import dev.ordeal.harness.environment.real.NodeQuery;
-import dev.ordeal.harness.environment.real.RealCluster;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.RealTimeLoop;
+import dev.ordeal.environments.TrialLoop;
+import dev.ordeal.environments.Unready;
+import dev.ordeal.environments.real.NodeQuery;
+import dev.ordeal.environments.real.RealCluster;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import dev.ordeal.history.text.Sha256;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
@@ -6,8 +6,8 @@ import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.EnvironmentException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

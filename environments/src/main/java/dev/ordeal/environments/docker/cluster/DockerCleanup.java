@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
@@ -6,9 +6,9 @@ import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.Uninterrupted;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.Uninterrupted;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.NodeFiles;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.real.RealCluster;
-import dev.ordeal.harness.environment.real.RealNode;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.NodeFiles;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.real.RealCluster;
+import dev.ordeal.environments.real.RealNode;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;

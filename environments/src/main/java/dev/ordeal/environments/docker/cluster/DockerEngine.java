@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import com.github.dockerjava.api.DockerClient;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.DockerConfig.Context;
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.DockerConfig.Context;
+import dev.ordeal.targetapi.log.Log;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

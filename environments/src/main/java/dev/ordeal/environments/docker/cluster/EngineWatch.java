@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.github.dockerjava.api.exception.NotFoundException;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Uninterrupted;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Uninterrupted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

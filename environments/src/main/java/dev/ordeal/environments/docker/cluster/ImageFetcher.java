@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageCache;
-import dev.ordeal.harness.installed.WorkerLauncher;
-import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.image.ImageCache;
+import dev.ordeal.targetapi.installed.WorkerLauncher;
+import dev.ordeal.targetapi.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

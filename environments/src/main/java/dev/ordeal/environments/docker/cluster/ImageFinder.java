@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.PullImageResultCallback;
 import com.github.dockerjava.api.exception.NotFoundException;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageCache;
-import dev.ordeal.harness.environment.image.ImageName;
-import dev.ordeal.harness.environment.image.SavedArchives;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.image.ImageCache;
+import dev.ordeal.environments.simulated.image.ImageName;
+import dev.ordeal.environments.simulated.image.SavedArchives;
 import dev.ordeal.history.text.Json;
 import java.io.ByteArrayInputStream;
 import java.io.File;

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.LoadImageCallback;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.LaunchProgress;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.history.text.Resources;
 import java.io.ByteArrayInputStream;
@@ -37,7 +37,7 @@ public final class Images {
   private static final Pattern FROM = Pattern.compile("(?m)^FROM +(\\w\\S*)");
 
   /** Where the programs are that the environment {@code local} needs, too. */
-  private static final String SHARED = "/dev/ordeal/harness/environment/";
+  private static final String SHARED = "/dev/ordeal/environments/";
 
   private final List<Engine> engines;
 

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.ImpairmentEvidence;
-import dev.ordeal.harness.environment.ImpairmentEvidence.Probes;
-import dev.ordeal.harness.environment.real.RealLinks;
+import dev.ordeal.environments.ImpairmentEvidence;
+import dev.ordeal.environments.ImpairmentEvidence.Probes;
+import dev.ordeal.environments.real.RealLinks;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.environments.HarnessId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

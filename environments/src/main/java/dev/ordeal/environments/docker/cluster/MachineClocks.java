@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.ImpairmentEvidence;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.ImpairmentEvidence;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

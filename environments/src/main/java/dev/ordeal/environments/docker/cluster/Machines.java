@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotModifiedException;
-import dev.ordeal.harness.environment.FsyncTimes;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.real.RealDisk;
-import dev.ordeal.harness.environment.real.RealNode;
+import dev.ordeal.environments.FsyncTimes;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.real.RealDisk;
+import dev.ordeal.environments.real.RealNode;
 import dev.ordeal.harness.target.ProgramScript;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.real.RealDisk;
+import dev.ordeal.environments.real.RealDisk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Frame;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.NodeFiles;
-import dev.ordeal.harness.environment.TimedLog;
-import dev.ordeal.harness.environment.real.LastLine;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.NodeFiles;
+import dev.ordeal.environments.TimedLog;
+import dev.ordeal.environments.real.LastLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.Threads;
+import dev.ordeal.environments.Threads;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.ImpairmentEvidence;
-import dev.ordeal.harness.environment.Threads;
+import dev.ordeal.environments.ImpairmentEvidence;
+import dev.ordeal.environments.Threads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Threads;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Threads;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.LocalNodeState;
 import com.github.dockerjava.api.model.PeerNode;
 import com.github.dockerjava.api.model.SwarmInfo;
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.real.NodeParts;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.real.NodeParts;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
 import java.util.Map;

@@ -12,4 +12,4 @@
  * below a quarter. When a delay ends, held packets leave at once and in order; a partition drops
  * them.
  */
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.ClientRelays;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.docker.cluster.DockerEngine;
-import dev.ordeal.harness.environment.docker.cluster.Engine;
-import dev.ordeal.harness.environment.docker.cluster.EngineError;
-import dev.ordeal.harness.environment.docker.cluster.Labels;
-import dev.ordeal.harness.environment.docker.cluster.NodeNetwork;
-import dev.ordeal.harness.environment.docker.cluster.Parallel;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.ClientRelays;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.docker.cluster.DockerEngine;
+import dev.ordeal.environments.docker.cluster.Engine;
+import dev.ordeal.environments.docker.cluster.EngineError;
+import dev.ordeal.environments.docker.cluster.Labels;
+import dev.ordeal.environments.docker.cluster.NodeNetwork;
+import dev.ordeal.environments.docker.cluster.Parallel;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.util.ArrayList;

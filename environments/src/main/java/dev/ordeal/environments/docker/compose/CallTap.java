@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.EnvironmentException;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;

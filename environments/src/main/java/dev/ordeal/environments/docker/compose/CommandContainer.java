@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.HealthState;
@@ -6,10 +6,10 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.docker.cluster.EngineError;
-import dev.ordeal.harness.environment.docker.cluster.NodeLogs;
-import dev.ordeal.harness.environment.docker.cluster.NodeNetwork;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.docker.cluster.EngineError;
+import dev.ordeal.environments.docker.cluster.NodeLogs;
+import dev.ordeal.environments.docker.cluster.NodeNetwork;
 import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.model.Frame;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.Containers.Exit;
-import dev.ordeal.harness.environment.docker.cluster.EngineError;
-import dev.ordeal.harness.environment.docker.cluster.Exec;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.Containers.Exit;
+import dev.ordeal.environments.docker.cluster.EngineError;
+import dev.ordeal.environments.docker.cluster.Exec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

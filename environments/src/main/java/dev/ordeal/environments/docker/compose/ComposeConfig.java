@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.stack.ComposeService;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.stack.ComposeService;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.targetapi.yaml.Value;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Collection;

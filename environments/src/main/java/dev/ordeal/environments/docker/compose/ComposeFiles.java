@@ -1,22 +1,22 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.ShutdownHook;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.docker.cluster.EngineEndpoint;
-import dev.ordeal.harness.file.ComposeLimits;
-import dev.ordeal.harness.file.EnvFile;
-import dev.ordeal.harness.file.Value;
-import dev.ordeal.harness.file.Yaml;
-import dev.ordeal.harness.installed.ProcessTree;
-import dev.ordeal.harness.stack.ComposeValues;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.ShutdownHook;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.docker.cluster.EngineEndpoint;
+import dev.ordeal.environments.stack.ComposeValues;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.targetapi.installed.ProcessTree;
+import dev.ordeal.targetapi.yaml.ComposeLimits;
+import dev.ordeal.targetapi.yaml.EnvFile;
+import dev.ordeal.targetapi.yaml.Value;
+import dev.ordeal.targetapi.yaml.Yaml;
 import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
 import java.io.OutputStream;

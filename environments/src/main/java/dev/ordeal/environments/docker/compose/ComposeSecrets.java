@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
-import static dev.ordeal.harness.file.ComposeLimits.field;
+import static dev.ordeal.targetapi.yaml.ComposeLimits.field;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
-import dev.ordeal.harness.file.EnvFile;
-import dev.ordeal.harness.file.Value;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.targetapi.yaml.EnvFile;
+import dev.ordeal.targetapi.yaml.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

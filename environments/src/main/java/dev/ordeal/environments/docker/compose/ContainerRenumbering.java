@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.EngineEndpoint;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.EngineEndpoint;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.util.Map;

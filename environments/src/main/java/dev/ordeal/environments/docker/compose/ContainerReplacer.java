@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.EngineEndpoint;
-import dev.ordeal.harness.environment.docker.cluster.TarArchive;
-import dev.ordeal.harness.stack.Stack;
-import dev.ordeal.harness.stack.VolumeMount;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.EngineEndpoint;
+import dev.ordeal.environments.docker.cluster.TarArchive;
+import dev.ordeal.environments.stack.Stack;
+import dev.ordeal.environments.stack.VolumeMount;
 import dev.ordeal.harness.target.IdleProgram;
 import java.io.IOException;
 import java.util.HashMap;

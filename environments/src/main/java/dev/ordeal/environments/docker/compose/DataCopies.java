@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.exception.BadRequestException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.docker.cluster.EngineError;
-import dev.ordeal.harness.environment.docker.cluster.Exec;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.docker.cluster.EngineError;
+import dev.ordeal.environments.docker.cluster.Exec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.InterruptedStart;
-import dev.ordeal.harness.environment.docker.cluster.NodeLogs;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.ComposeService.Condition;
-import dev.ordeal.harness.stack.ComposeService.Dependency;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.InterruptedStart;
+import dev.ordeal.environments.docker.cluster.NodeLogs;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.ComposeService.Condition;
+import dev.ordeal.environments.stack.ComposeService.Dependency;
+import dev.ordeal.environments.stack.Stack;
 import dev.ordeal.report.search.CallFault;
 import java.util.ArrayList;
 import java.util.List;

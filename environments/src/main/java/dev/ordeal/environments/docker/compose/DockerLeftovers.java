@@ -1,16 +1,16 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.docker.cluster.Engine;
-import dev.ordeal.harness.environment.docker.cluster.EngineError;
-import dev.ordeal.harness.environment.docker.cluster.Labels;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.Leftover;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.docker.cluster.Engine;
+import dev.ordeal.environments.docker.cluster.EngineError;
+import dev.ordeal.environments.docker.cluster.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Event;
 import com.github.dockerjava.api.model.EventType;
-import dev.ordeal.harness.environment.CallTaps;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.RelayClient;
-import dev.ordeal.harness.environment.RequestSender;
-import dev.ordeal.harness.environment.docker.cluster.EngineError;
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.RelayClient;
+import dev.ordeal.environments.RequestSender;
+import dev.ordeal.environments.docker.cluster.EngineError;
 import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.util.List;

@@ -1,17 +1,17 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.EngineError;
-import dev.ordeal.harness.environment.docker.cluster.Exec;
-import dev.ordeal.harness.environment.egress.Destination;
-import dev.ordeal.harness.environment.egress.Egress;
-import dev.ordeal.harness.environment.egress.EgressPolicy;
-import dev.ordeal.harness.environment.egress.SharedHosts;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.EngineError;
+import dev.ordeal.environments.docker.cluster.Exec;
+import dev.ordeal.environments.egress.Destination;
+import dev.ordeal.environments.egress.Egress;
+import dev.ordeal.environments.egress.EgressPolicy;
+import dev.ordeal.environments.egress.SharedHosts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

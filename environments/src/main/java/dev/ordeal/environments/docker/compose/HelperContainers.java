@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
@@ -8,13 +8,13 @@ import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.VolumeOptions;
 import com.github.dockerjava.api.model.VolumesFrom;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.docker.cluster.BuildProxies;
-import dev.ordeal.harness.environment.docker.cluster.Engine;
-import dev.ordeal.harness.environment.docker.cluster.Images;
-import dev.ordeal.harness.environment.docker.cluster.Labels;
-import dev.ordeal.harness.environment.docker.cluster.Machines;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.docker.cluster.BuildProxies;
+import dev.ordeal.environments.docker.cluster.Engine;
+import dev.ordeal.environments.docker.cluster.Images;
+import dev.ordeal.environments.docker.cluster.Labels;
+import dev.ordeal.environments.docker.cluster.Machines;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.docker.cluster.DockerConfig;
-import dev.ordeal.harness.environment.docker.cluster.EngineEndpoint;
-import dev.ordeal.harness.environment.local.HostProcess;
-import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.docker.cluster.DockerConfig;
+import dev.ordeal.environments.docker.cluster.EngineEndpoint;
+import dev.ordeal.environments.local.HostProcess;
 import dev.ordeal.history.text.Resources;
+import dev.ordeal.targetapi.shell.Shell;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;

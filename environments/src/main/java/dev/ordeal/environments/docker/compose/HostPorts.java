@@ -1,16 +1,16 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.ContainerPort;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.local.link.PortRelay;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.PortMapping;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.local.link.PortRelay;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.PortMapping;
+import dev.ordeal.environments.stack.Stack;
 import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;

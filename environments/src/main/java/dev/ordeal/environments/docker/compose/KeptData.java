@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
@@ -7,11 +7,11 @@ import com.github.dockerjava.api.command.StopContainerCmd;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.ShutdownHook;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.docker.cluster.Exec;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.ShutdownHook;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.docker.cluster.Exec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

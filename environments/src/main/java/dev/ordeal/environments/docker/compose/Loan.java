@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
@@ -6,11 +6,11 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.Network;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.Exec;
-import dev.ordeal.harness.environment.docker.cluster.Labels;
-import dev.ordeal.harness.environment.docker.cluster.NodeContainer;
-import dev.ordeal.harness.environment.docker.cluster.NodeNetwork;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.Exec;
+import dev.ordeal.environments.docker.cluster.Labels;
+import dev.ordeal.environments.docker.cluster.NodeContainer;
+import dev.ordeal.environments.docker.cluster.NodeNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

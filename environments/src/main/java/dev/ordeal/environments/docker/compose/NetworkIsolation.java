@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

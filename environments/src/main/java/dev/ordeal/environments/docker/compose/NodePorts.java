@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.model.ExposedPort;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.ClusterLauncher;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.ClusterLauncher;
 import dev.ordeal.harness.target.NodePortsTarget;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.RoleTarget;

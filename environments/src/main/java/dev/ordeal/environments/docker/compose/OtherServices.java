@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.docker.cluster.EngineError;
-import dev.ordeal.harness.environment.docker.cluster.NodeNetwork;
-import dev.ordeal.harness.environment.docker.cluster.PacketRules.Cut;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.docker.cluster.EngineError;
+import dev.ordeal.environments.docker.cluster.NodeNetwork;
+import dev.ordeal.environments.docker.cluster.PacketRules.Cut;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Grudge;

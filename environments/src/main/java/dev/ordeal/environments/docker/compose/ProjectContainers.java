@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Container;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.docker.cluster.DockerEngine;
-import dev.ordeal.harness.environment.docker.cluster.DockerLibrary;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.docker.cluster.DockerEngine;
+import dev.ordeal.environments.docker.cluster.DockerLibrary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.Threads;
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.Threads;
+import dev.ordeal.environments.WorkDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.ordeal.harness.environment.egress.SharedHosts;
-import dev.ordeal.harness.stack.PortMapping;
+import dev.ordeal.environments.egress.SharedHosts;
+import dev.ordeal.environments.stack.PortMapping;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.egress.SharedHosts;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.egress.SharedHosts;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;

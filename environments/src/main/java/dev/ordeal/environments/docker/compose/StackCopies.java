@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.RealStack;
-import dev.ordeal.harness.environment.egress.EgressPolicy;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.RealStack;
+import dev.ordeal.environments.egress.EgressPolicy;
+import dev.ordeal.environments.stack.Stack;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.Stack;
-import dev.ordeal.harness.stack.VolumeMount;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.Stack;
+import dev.ordeal.environments.stack.VolumeMount;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;

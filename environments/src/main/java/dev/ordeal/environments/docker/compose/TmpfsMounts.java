@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.MountType;
-import dev.ordeal.harness.environment.ClusterPlan;
+import dev.ordeal.environments.ClusterPlan;
 import dev.ordeal.nemesis.Capability;
 import java.util.Collections;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
@@ -6,11 +6,11 @@ import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Event;
 import com.github.dockerjava.api.model.EventType;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.PortMapping;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.PortMapping;
+import dev.ordeal.environments.stack.Stack;
 import java.io.Closeable;
 import java.util.HashSet;
 import java.util.List;

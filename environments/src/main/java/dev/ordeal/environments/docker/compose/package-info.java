@@ -3,4 +3,4 @@
  * ComposeServices}, which starts a copy of the user's project, and {@code Borrower}, which makes a
  * cluster of such containers.
  */
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.local.link;
+package dev.ordeal.environments.local.link;
 
-import dev.ordeal.harness.environment.Threads;
+import dev.ordeal.environments.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

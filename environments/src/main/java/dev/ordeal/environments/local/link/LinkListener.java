@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.local.link;
+package dev.ordeal.environments.local.link;
 
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.targetapi.log.Log;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.local.link;
+package dev.ordeal.environments.local.link;
 
 /**
  * Describes how slow and how unreliable one direction of a link is.

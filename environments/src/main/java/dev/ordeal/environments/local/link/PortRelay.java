@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.local.link;
+package dev.ordeal.environments.local.link;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

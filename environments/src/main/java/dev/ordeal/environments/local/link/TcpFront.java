@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.local.link;
+package dev.ordeal.environments.local.link;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.local.link;
+package dev.ordeal.environments.local.link;
 
 /**
  * The traffic in one direction since the links were created; sizes are bytes of payload.

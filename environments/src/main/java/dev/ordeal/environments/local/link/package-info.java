@@ -2,8 +2,8 @@
  * Links between the nodes of a local cluster: proxies that carry every connection. While a link is
  * cut, they behave like a network that drops packets.
  *
- * <p>Start with {@link dev.ordeal.harness.environment.local.link.LinkNetwork}. One thread carries
- * all connections of a cluster. The rules:
+ * <p>Start with {@link dev.ordeal.environments.local.link.LinkNetwork}. One thread carries all
+ * connections of a cluster. The rules:
  *
  * <ol>
  *   <li>A cut affects one direction between two ends, on all connections between them, whichever
@@ -23,4 +23,4 @@
  * once, while TCP may wait for its next retransmission. Nothing here depends on targets or
  * processes.
  */
-package dev.ordeal.harness.environment.local.link;
+package dev.ordeal.environments.local.link;

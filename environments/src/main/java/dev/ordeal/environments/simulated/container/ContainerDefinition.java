@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.environments.simulated.container;
 
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.harness.stack.HealthOverride;
-import dev.ordeal.harness.stack.RestartPolicy;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.image.ImageConfig;
+import dev.ordeal.environments.stack.HealthOverride;
+import dev.ordeal.environments.stack.RestartPolicy;
 import dev.ordeal.simulator.linux.Container;
 import dev.ordeal.simulator.linux.ContainerOptions;
 import dev.ordeal.simulator.linux.Exec;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.environments.simulated.container;
 
 import java.util.List;
 import java.util.stream.Stream;

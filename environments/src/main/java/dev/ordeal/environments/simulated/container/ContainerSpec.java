@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.environments.simulated.container;
 
-import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.harness.stack.RestartPolicy;
+import dev.ordeal.environments.simulated.image.ImageConfig;
+import dev.ordeal.environments.stack.RestartPolicy;
 import dev.ordeal.simulator.linux.Container;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.net.Attachment;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.environments.simulated.container;
 
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
 

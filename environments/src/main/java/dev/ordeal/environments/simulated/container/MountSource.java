@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.environments.simulated.container;
 
 import dev.ordeal.simulator.linux.ImageFiles;
 import dev.ordeal.simulator.linux.Mount;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.environments.simulated.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.simulator.Architecture;
 import java.util.ArrayList;
 import java.util.List;

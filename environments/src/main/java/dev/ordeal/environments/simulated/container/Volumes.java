@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.environments.simulated.container;
 
-import dev.ordeal.harness.installed.SharedFiles;
 import dev.ordeal.simulator.linux.Volume;
+import dev.ordeal.targetapi.installed.SharedFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -3,4 +3,4 @@
  * ContainerSpec} of each, which a {@code ContainerDefinition} makes from an image and settings.
  * {@code ContainerSetting} says which settings are simulated.
  */
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.environments.simulated.container;

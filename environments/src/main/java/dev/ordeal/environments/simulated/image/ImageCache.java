@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.image;
+package dev.ordeal.environments.simulated.image;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.worker.WorkerEngine;
-import dev.ordeal.harness.environment.worker.WorkerHost;
-import dev.ordeal.harness.installed.UserCache;
-import dev.ordeal.harness.log.Log;
-import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.worker.WorkerEngine;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
+import dev.ordeal.targetapi.installed.UserCache;
+import dev.ordeal.targetapi.log.Log;
+import dev.ordeal.targetapi.shell.Shell;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

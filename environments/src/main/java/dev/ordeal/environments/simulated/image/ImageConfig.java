@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.image;
+package dev.ordeal.environments.simulated.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;

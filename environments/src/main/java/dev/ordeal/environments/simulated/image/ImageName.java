@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.image;
+package dev.ordeal.environments.simulated.image;
 
 /** Compares the names of images, which can be written in several ways. */
 public final class ImageName {

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.image;
+package dev.ordeal.environments.simulated.image;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.image;
+package dev.ordeal.environments.simulated.image;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.worker.WorkerEngine;
-import dev.ordeal.harness.environment.worker.WorkerHost;
-import dev.ordeal.harness.environment.worker.WorkerVolume;
-import dev.ordeal.harness.installed.CommandResult;
-import dev.ordeal.harness.installed.SharedFiles;
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.worker.WorkerEngine;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
+import dev.ordeal.environments.simulated.worker.WorkerVolume;
 import dev.ordeal.history.text.Json;
+import dev.ordeal.targetapi.installed.CommandResult;
+import dev.ordeal.targetapi.installed.SharedFiles;
+import dev.ordeal.targetapi.installed.UserCache;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

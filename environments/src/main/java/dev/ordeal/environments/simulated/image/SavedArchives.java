@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.image;
+package dev.ordeal.environments.simulated.image;
 
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.image;
+package dev.ordeal.environments.simulated.image;
 
-import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.simulator.Architecture;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.image;
+package dev.ordeal.environments.simulated.image;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.linux.ImageFiles;
 import java.io.Closeable;

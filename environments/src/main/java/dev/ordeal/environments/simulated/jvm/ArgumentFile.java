@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.image.CertificateNames;
+import dev.ordeal.environments.simulated.image.CertificateNames;
 import dev.ordeal.simulator.linux.ImageFiles;
 import dev.ordeal.simulator.linux.StoredRuns;
 import java.io.IOException;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.simulator.linux.JavaFiles;
 import dev.ordeal.simulator.linux.Unsimulated;
 import java.io.IOException;

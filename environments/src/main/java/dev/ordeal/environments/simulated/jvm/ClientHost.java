@@ -1,8 +1,7 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.ClusterActions;
-import dev.ordeal.harness.environment.Unready;
-import dev.ordeal.harness.log.Log;
+import dev.ordeal.environments.ClusterActions;
+import dev.ordeal.environments.Unready;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
@@ -12,6 +11,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.Operation;
 import dev.ordeal.simulator.Host;
+import dev.ordeal.targetapi.log.Log;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.util.LinkedHashMap;

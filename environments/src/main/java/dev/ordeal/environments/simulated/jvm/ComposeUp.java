@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.environment.compose.ComposeNetworks;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.compose.ServiceRoles;
-import dev.ordeal.harness.environment.compose.ServiceState;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.Liveness;
+import dev.ordeal.environments.compose.ComposeNetworks;
+import dev.ordeal.environments.compose.ComposeTarget;
+import dev.ordeal.environments.compose.ServiceRoles;
+import dev.ordeal.environments.compose.ServiceState;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.Replica;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.report.search.Connection;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.container.MountSource;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
+import dev.ordeal.environments.simulated.container.MountSource;
 import dev.ordeal.harness.target.IdleProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.simulator.Architecture;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.DiskFault;

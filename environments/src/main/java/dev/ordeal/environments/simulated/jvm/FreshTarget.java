@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.compose.ComposeTarget;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Judge;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
 import dev.ordeal.simulator.HostedProgram;
 import dev.ordeal.simulator.linux.JavaFiles;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.BinaryHashes;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.NodeLaunch;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.container.ContainerDefinition;
-import dev.ordeal.harness.environment.container.MountSource;
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.environments.BinaryHashes;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.NodeLaunch;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.container.ContainerDefinition;
+import dev.ordeal.environments.simulated.container.MountSource;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.image.ImageConfig;
 import dev.ordeal.harness.target.ImageTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;

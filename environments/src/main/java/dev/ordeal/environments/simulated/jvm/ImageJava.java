@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.Environment;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.image.CachedImage;
+import dev.ordeal.environments.Environment;
+import dev.ordeal.environments.compose.ComposeTarget;
+import dev.ordeal.environments.simulated.image.CachedImage;
 import dev.ordeal.harness.target.Target;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.Shortcut;
+import dev.ordeal.environments.Shortcut;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.HostedProgram;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.installed.SharedFiles;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.targetapi.installed.SharedFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.Answers;
-import dev.ordeal.harness.environment.ClusterActions;
-import dev.ordeal.harness.environment.Leaders;
-import dev.ordeal.harness.environment.machine.MachineCluster;
-import dev.ordeal.harness.environment.machine.MachineNetwork;
+import dev.ordeal.environments.Answers;
+import dev.ordeal.environments.ClusterActions;
+import dev.ordeal.environments.Leaders;
+import dev.ordeal.environments.simulated.machine.MachineCluster;
+import dev.ordeal.environments.simulated.machine.MachineNetwork;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.DiskFault;

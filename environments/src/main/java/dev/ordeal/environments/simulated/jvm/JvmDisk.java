@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.machine.MachineDisk;
+import dev.ordeal.environments.simulated.machine.MachineDisk;
 import dev.ordeal.simulator.process.DiskTrouble;
 
 /** Injects disk faults into a simulated host that runs a Java program. */

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.ErrorLines;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.machine.Machine;
-import dev.ordeal.harness.environment.machine.MachineDisk;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.ErrorLines;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
+import dev.ordeal.environments.simulated.machine.Machine;
+import dev.ordeal.environments.simulated.machine.MachineDisk;
 import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
@@ -47,7 +47,7 @@ final class JvmMachine implements Machine {
   private final List<Port> clientPorts;
   private final ClientHost clients;
   private NodeCommand command;
-  private final Restarts restarts;
+  private final RestartTimer restarts;
   private StartHooks hooks;
   private Optional<HealthMonitor> health = Optional.empty();
   private final List<String> endings = new ArrayList<>();
@@ -94,7 +94,7 @@ final class JvmMachine implements Machine {
     this.clients = clients;
     this.command = command;
     hooks = new StartHooks(host, command);
-    this.restarts = new Restarts(loop, this::start);
+    this.restarts = new RestartTimer(loop, this::start);
     command.prepare(host);
   }
 
@@ -388,7 +388,7 @@ final class JvmMachine implements Machine {
 
   List<Containers.LogEntry> printed() {
     new LinuxHost(host).saveLog();
-    return TimedLog.read(log());
+    return SimulatedLog.read(log());
   }
 
   private void noteLife(String what) {

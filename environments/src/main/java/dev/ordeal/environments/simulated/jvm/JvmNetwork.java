@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.docker.compose.OtherServices;
-import dev.ordeal.harness.environment.machine.FaultyNetwork;
-import dev.ordeal.harness.environment.machine.MachineWorld;
+import dev.ordeal.environments.docker.compose.OtherServices;
+import dev.ordeal.environments.simulated.machine.FaultyNetwork;
+import dev.ordeal.environments.simulated.machine.MachineWorld;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
 import dev.ordeal.simulator.Host;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.FirstBoot;
 import dev.ordeal.simulator.Host;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.NodeLaunch;
-import dev.ordeal.harness.environment.container.ContainerTarget;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.NodeLaunch;
+import dev.ordeal.environments.simulated.container.ContainerTarget;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Launch;

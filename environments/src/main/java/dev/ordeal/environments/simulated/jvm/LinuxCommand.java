@@ -1,11 +1,10 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.MissingPrograms;
-import dev.ordeal.harness.environment.NodeLaunch;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.worker.WorkerHost;
-import dev.ordeal.harness.installed.ProgramPath;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.MissingPrograms;
+import dev.ordeal.environments.NodeLaunch;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -15,6 +14,7 @@ import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.LinuxProgram;
 import dev.ordeal.simulator.linux.Command;
+import dev.ordeal.targetapi.installed.ProgramPath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.BinaryHashes;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.installed.SharedFiles;
+import dev.ordeal.environments.BinaryHashes;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.Program;
+import dev.ordeal.targetapi.installed.SharedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

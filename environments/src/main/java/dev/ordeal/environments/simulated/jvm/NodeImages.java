@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.ImageFetcher;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.worker.WorkerHost;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.ImageFetcher;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.harness.target.ImageTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;

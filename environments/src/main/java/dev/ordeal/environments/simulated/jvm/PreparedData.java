@@ -1,19 +1,19 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.Version;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.real.LastLine;
-import dev.ordeal.harness.installed.ProgramPath;
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.real.LastLine;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxProgram;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.targetapi.installed.ProgramPath;
+import dev.ordeal.targetapi.installed.UserCache;
+import dev.ordeal.targetapi.installed.Version;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.environments.ObservedViolation;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.event.ProgramDefect;

@@ -1,5 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
+import dev.ordeal.harness.target.OwnCode;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.race.RaceReport;
 import dev.ordeal.simulator.race.Switch;
@@ -23,18 +24,20 @@ public record Races(Looking looking, List<Switch> switches) {
   public static final String SWITCHES = "switches";
 
   private static final List<String> TOOLS =
-      List.of(
-          "dev.ordeal.harness.",
-          "org.junit.",
-          "org.opentest4j.",
-          "org.assertj.",
-          "org.hamcrest.",
-          "org.mockito.",
-          "net.bytebuddy.",
-          "org.jacoco.",
-          "org.slf4j.",
-          ".asm.",
-          ".cglib.");
+      Stream.concat(
+              OwnCode.PACKAGES.stream(),
+              Stream.of(
+                  "org.junit.",
+                  "org.opentest4j.",
+                  "org.assertj.",
+                  "org.hamcrest.",
+                  "org.mockito.",
+                  "net.bytebuddy.",
+                  "org.jacoco.",
+                  "org.slf4j.",
+                  ".asm.",
+                  ".cglib."))
+          .toList();
 
   /** These would have most of the places of a cluster. */
   private static final List<String> TRANSPORT_AND_LOGS =

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.Violation;

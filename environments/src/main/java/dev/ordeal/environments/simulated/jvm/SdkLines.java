@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.Containers;
-import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.environments.Containers;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.linux.Mount;

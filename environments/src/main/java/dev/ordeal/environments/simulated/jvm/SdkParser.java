@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
 import static dev.ordeal.history.text.Json.JSON;
 
@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.environments.Containers;
 import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.stack.Replica;
+import dev.ordeal.environments.stack.Replica;
 import dev.ordeal.simulator.LinuxHost;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

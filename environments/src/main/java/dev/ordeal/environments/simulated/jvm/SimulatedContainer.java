@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.environments.Containers;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.linux.Exec;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.InterruptedStart;
+import dev.ordeal.environments.InterruptedStart;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.List;
 import java.util.Optional;

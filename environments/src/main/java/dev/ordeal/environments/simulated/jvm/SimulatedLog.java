@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.environments.Containers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,10 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the log of a simulated node, whose lines begin with their time. */
-final class TimedLog {
+final class SimulatedLog {
   private static final Pattern TIME = Pattern.compile("(\\d{1,9})\\.(\\d{6}) ");
 
-  private TimedLog() {}
+  private SimulatedLog() {}
 
   static List<Containers.LogEntry> read(Path file) {
     Deque<Containers.LogEntry> entries = new ArrayDeque<>();

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.ClusterActions;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.environments.ClusterActions;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Evidence;
 import java.io.IOException;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;

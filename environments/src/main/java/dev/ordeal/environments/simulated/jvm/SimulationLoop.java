@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.machine.MachineWorld;
+import dev.ordeal.environments.TrialLoop;
+import dev.ordeal.environments.simulated.machine.MachineWorld;
 import dev.ordeal.simulator.Simulation;
 import java.util.function.BooleanSupplier;
 

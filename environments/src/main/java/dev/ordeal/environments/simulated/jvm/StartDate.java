@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.compose.ComposeTarget;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.image.CertificateNames;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.compose.ComposeTarget;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
+import dev.ordeal.environments.simulated.container.Volumes;
+import dev.ordeal.environments.simulated.image.CertificateNames;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.linux.Mount;

@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.ErrorLines;
-import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.environments.ErrorLines;
+import dev.ordeal.environments.simulated.container.ContainerSpec;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.linux.Exec;

@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.simulator.Host;
+import dev.ordeal.targetapi.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

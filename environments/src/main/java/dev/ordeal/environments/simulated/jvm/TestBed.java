@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.RoleTarget;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.machine;
+package dev.ordeal.environments.simulated.machine;
 
-import dev.ordeal.harness.environment.ImpairmentEvidence;
+import dev.ordeal.environments.ImpairmentEvidence;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;

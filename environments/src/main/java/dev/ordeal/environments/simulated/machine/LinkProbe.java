@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.machine;
+package dev.ordeal.environments.simulated.machine;
 
-import dev.ordeal.harness.environment.ImpairmentEvidence;
+import dev.ordeal.environments.ImpairmentEvidence;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.machine;
+package dev.ordeal.environments.simulated.machine;
 
 /** A simulated machine with a disk, a clock and at most one process. */
 public interface Machine {

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.machine;
+package dev.ordeal.environments.simulated.machine;
 
 /** The disk of a simulated machine: injects faults into it, and counts what the process noticed. */
 public interface MachineDisk {

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.machine;
+package dev.ordeal.environments.simulated.machine;
 
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;

@@ -1,4 +1,4 @@
 /**
  * Injects faults into simulated machines and observes what they do, whoever simulates the machines.
  */
-package dev.ordeal.harness.environment.machine;
+package dev.ordeal.environments.simulated.machine;

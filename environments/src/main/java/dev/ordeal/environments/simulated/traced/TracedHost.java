@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.traced;
+package dev.ordeal.environments.simulated.traced;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.stdio.NodeProgram;
-import dev.ordeal.harness.environment.stdio.ProgramHost;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.TrialLoop;
+import dev.ordeal.environments.stdio.NodeProgram;
+import dev.ordeal.environments.stdio.ProgramHost;
 import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.linux.StdioKernel;
 import dev.ordeal.simulator.linux.TracerThread;

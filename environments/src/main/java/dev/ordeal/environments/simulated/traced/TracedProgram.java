@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.traced;
+package dev.ordeal.environments.simulated.traced;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.real.LastLine;
-import dev.ordeal.harness.environment.stdio.NodeProgram;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.TrialLoop;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.real.LastLine;
+import dev.ordeal.environments.stdio.NodeProgram;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Scheduler;

@@ -4,4 +4,4 @@
  * while they have something to do. Start with {@code TracedHost}; each start of a node gets a
  * {@code StdioKernel}. Linux on x86-64 or arm64.
  */
-package dev.ordeal.harness.environment.traced;
+package dev.ordeal.environments.simulated.traced;

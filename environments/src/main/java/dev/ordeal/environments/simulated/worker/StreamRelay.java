@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.worker;
+package dev.ordeal.environments.simulated.worker;
 
-import dev.ordeal.harness.environment.Threads;
+import dev.ordeal.environments.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
-package dev.ordeal.harness.environment.worker;
+package dev.ordeal.environments.simulated.worker;
 
-import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.environments.EnvironmentException;
 
 /**
  * Says that this machine cannot simulate, from code that reads a user's input and reports only

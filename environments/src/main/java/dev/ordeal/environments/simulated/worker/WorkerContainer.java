@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.worker;
+package dev.ordeal.environments.simulated.worker;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.history.text.Resources;
 import dev.ordeal.simulator.AgentJar;
 import dev.ordeal.simulator.SimulatorJvm;

@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.worker;
+package dev.ordeal.environments.simulated.worker;
 
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.installed.CommandResult;
-import dev.ordeal.harness.installed.ProgramPath;
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.history.text.Resources;
 import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.targetapi.installed.CommandResult;
+import dev.ordeal.targetapi.installed.ProgramPath;
+import dev.ordeal.targetapi.installed.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
-package dev.ordeal.harness.environment.worker;
+package dev.ordeal.environments.simulated.worker;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.HarnessId;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.simulator.Architecture;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;

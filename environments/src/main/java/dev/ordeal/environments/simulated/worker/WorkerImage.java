@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.worker;
+package dev.ordeal.environments.simulated.worker;
 
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.installed.CommandResult;
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.history.text.Resources;
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.Architecture;
+import dev.ordeal.targetapi.installed.CommandResult;
+import dev.ordeal.targetapi.installed.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

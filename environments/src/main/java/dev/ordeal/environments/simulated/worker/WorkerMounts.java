@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.worker;
+package dev.ordeal.environments.simulated.worker;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.installed.SharedFiles;
-import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.targetapi.installed.SharedFiles;
+import dev.ordeal.targetapi.installed.UserCache;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

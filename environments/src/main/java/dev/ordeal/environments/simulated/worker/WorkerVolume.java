@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.worker;
+package dev.ordeal.environments.simulated.worker;
 
 import dev.ordeal.history.text.Sha256;
 import java.io.IOException;

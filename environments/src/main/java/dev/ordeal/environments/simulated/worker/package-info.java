@@ -3,4 +3,4 @@
  * and {@code WorkerContainer}. It uses the command {@code docker}, since a project need not have
  * Testcontainers.
  */
-package dev.ordeal.harness.environment.worker;
+package dev.ordeal.environments.simulated.worker;

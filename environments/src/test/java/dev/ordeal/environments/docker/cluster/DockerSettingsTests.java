@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.DockerClient;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.docker.ForkedDockerHarness;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.docker.ForkedDockerHarness;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.harness.target.Image;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.targetapi.yaml.Yaml;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;

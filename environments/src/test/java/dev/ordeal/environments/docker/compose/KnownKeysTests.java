@@ -1,10 +1,10 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.targetapi.yaml.Yaml;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

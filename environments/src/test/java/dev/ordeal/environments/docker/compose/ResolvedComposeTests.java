@@ -1,19 +1,19 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.DockerClient;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.docker.cluster.DockerEngine;
-import dev.ordeal.harness.environment.docker.cluster.Engine;
-import dev.ordeal.harness.environment.docker.cluster.ImageFinder;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageCache;
-import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.harness.environment.image.TestTar;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.docker.cluster.DockerEngine;
+import dev.ordeal.environments.docker.cluster.Engine;
+import dev.ordeal.environments.docker.cluster.ImageFinder;
+import dev.ordeal.environments.simulated.image.CachedImage;
+import dev.ordeal.environments.simulated.image.ImageCache;
+import dev.ordeal.environments.simulated.image.ImageConfig;
+import dev.ordeal.environments.simulated.image.TestTar;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Files;

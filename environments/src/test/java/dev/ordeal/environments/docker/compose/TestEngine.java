@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.DockerClient;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.cluster.DockerEngine;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.cluster.DockerEngine;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Path;

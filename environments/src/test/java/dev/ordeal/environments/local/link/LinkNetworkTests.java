@@ -1,13 +1,13 @@
-package dev.ordeal.harness.environment.local.link;
+package dev.ordeal.environments.local.link;
 
-import static dev.ordeal.harness.environment.local.link.LinkBench.HERE;
-import static dev.ordeal.harness.environment.local.link.LinkBench.THERE;
-import static dev.ordeal.harness.environment.local.link.LinkBench.read;
-import static dev.ordeal.harness.environment.local.link.LinkBench.write;
+import static dev.ordeal.environments.local.link.LinkBench.HERE;
+import static dev.ordeal.environments.local.link.LinkBench.THERE;
+import static dev.ordeal.environments.local.link.LinkBench.read;
+import static dev.ordeal.environments.local.link.LinkBench.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.environment.local.link.ConnectionProbe.Outcome;
+import dev.ordeal.environments.local.link.ConnectionProbe.Outcome;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;

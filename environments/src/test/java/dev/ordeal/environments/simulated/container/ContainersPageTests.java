@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.container;
+package dev.ordeal.environments.simulated.container;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

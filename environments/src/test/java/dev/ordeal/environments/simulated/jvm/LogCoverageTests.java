@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,12 @@
-package dev.ordeal.harness.environment.traced;
+package dev.ordeal.environments.simulated.traced;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.WorkDirectory;
-import dev.ordeal.harness.environment.sim.VirtualLoop;
-import dev.ordeal.harness.environment.stdio.NodeProgram;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.WorkDirectory;
+import dev.ordeal.environments.simulated.VirtualLoop;
+import dev.ordeal.environments.stdio.NodeProgram;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;

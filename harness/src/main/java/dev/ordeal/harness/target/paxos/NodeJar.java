@@ -1,8 +1,8 @@
 package dev.ordeal.harness.target.paxos;
 
-import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.targetapi.log.Log;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.BeaconTarget;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.docker.ForkedDockerHarness;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.BeaconTarget;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.docker.ForkedDockerHarness;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;

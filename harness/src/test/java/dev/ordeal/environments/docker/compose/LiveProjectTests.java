@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,16 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.docker.cluster.Exec;
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.docker.cluster.Exec;
-import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.runner.registry.Registry;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;

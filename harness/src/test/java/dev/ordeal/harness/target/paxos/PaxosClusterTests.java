@@ -3,10 +3,10 @@ package dev.ordeal.harness.target.paxos;
 import static dev.ordeal.nemesis.Evidence.Status.INSTALLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.local.LocalEnvironment;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.paxos.sim.SimulatedPaxos;

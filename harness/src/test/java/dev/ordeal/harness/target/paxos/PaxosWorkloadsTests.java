@@ -3,10 +3,10 @@ package dev.ordeal.harness.target.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.report.Availability;
 import dev.ordeal.testing.Rounds;
 import dev.ordeal.workload.AppendTxnWorkload;

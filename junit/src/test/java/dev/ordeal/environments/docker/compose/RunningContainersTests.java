@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static dev.ordeal.harness.Environments.compose;
 import static dev.ordeal.harness.Environments.containers;
@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ordeal.environments.docker.RunningContainers;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.docker.RunningContainers;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.ClientTarget;
 import dev.ordeal.harness.target.HostPort;

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.HostConfig;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.docker.BeaconTarget;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.docker.BeaconTarget;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.nemesis.Cluster;

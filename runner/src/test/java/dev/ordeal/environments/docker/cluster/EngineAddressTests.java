@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.local.LocalEnvironment;
 import dev.ordeal.harness.Environments;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.local.LocalEnvironment;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -1,18 +1,18 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Leftover;
+import dev.ordeal.environments.docker.BeaconClient;
+import dev.ordeal.environments.docker.BeaconTarget;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.docker.ForkedDockerHarness;
+import dev.ordeal.environments.docker.compose.TestEngine;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.environment.docker.BeaconClient;
-import dev.ordeal.harness.environment.docker.BeaconTarget;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.docker.ForkedDockerHarness;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence;

@@ -1,18 +1,18 @@
-package dev.ordeal.harness.environment.docker.cluster;
+package dev.ordeal.environments.docker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
-import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.docker.compose.TestEngine;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.ScenarioReader;
-import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.environments.LaunchProgress;
+import dev.ordeal.environments.docker.compose.TestEngine;
+import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.runner.SimulatedTrial;
+import dev.ordeal.runner.TrialSimulator;
+import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.scenario.ScenarioReader;
+import dev.ordeal.runner.scenario.ScenarioTrial;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.nio.file.Files;

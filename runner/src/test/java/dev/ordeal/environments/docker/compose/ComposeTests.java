@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,19 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
+import dev.ordeal.environments.ClusterPlan;
+import dev.ordeal.environments.Deployment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.Leftover;
+import dev.ordeal.environments.docker.BeaconClient;
+import dev.ordeal.environments.docker.BeaconTarget;
+import dev.ordeal.environments.docker.DockerEnvironment;
+import dev.ordeal.environments.docker.ForkedDockerHarness;
+import dev.ordeal.environments.docker.cluster.DockerCleanup;
+import dev.ordeal.environments.docker.cluster.DockerEngine;
+import dev.ordeal.environments.docker.cluster.Labels;
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.environment.ClusterPlan;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.environment.docker.BeaconClient;
-import dev.ordeal.harness.environment.docker.BeaconTarget;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.docker.ForkedDockerHarness;
-import dev.ordeal.harness.environment.docker.cluster.DockerCleanup;
-import dev.ordeal.harness.environment.docker.cluster.DockerEngine;
-import dev.ordeal.harness.environment.docker.cluster.Labels;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;

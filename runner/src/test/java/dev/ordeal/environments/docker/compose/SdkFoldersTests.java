@@ -1,9 +1,9 @@
-package dev.ordeal.harness.environment.docker.compose;
+package dev.ordeal.environments.docker.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.Containers;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.environment.Containers;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;

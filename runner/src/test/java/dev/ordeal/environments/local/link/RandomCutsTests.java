@@ -1,7 +1,7 @@
-package dev.ordeal.harness.environment.local.link;
+package dev.ordeal.environments.local.link;
 
-import static dev.ordeal.harness.environment.local.link.LinkBench.HERE;
-import static dev.ordeal.harness.environment.local.link.LinkBench.THERE;
+import static dev.ordeal.environments.local.link.LinkBench.HERE;
+import static dev.ordeal.environments.local.link.LinkBench.THERE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Await;

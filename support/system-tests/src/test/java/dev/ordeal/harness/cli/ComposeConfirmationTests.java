@@ -2,8 +2,8 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.docker.DockerEnvironment;
 import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
@@ -47,7 +47,7 @@ class ComposeConfirmationTests {
                 at 7s: n2 write k0 2
                 at 8.001s: n3 read k0
             """
-                .formatted(Path.of("../samples/compose/compose.yml").toRealPath(), more));
+                .formatted(Path.of("../../samples/compose/compose.yml").toRealPath(), more));
 
     int code =
         Ordeal.execute(

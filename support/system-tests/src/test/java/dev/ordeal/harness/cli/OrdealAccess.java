@@ -2,16 +2,10 @@ package dev.ordeal.harness.cli;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import picocli.CommandLine;
 
 /** Opens the command line to the tests of another package. */
 public final class OrdealAccess {
   private OrdealAccess() {}
-
-  /** Returns picocli's model of all commands. */
-  public static CommandLine commandLine() {
-    return Ordeal.commandLine();
-  }
 
   /**
    * Runs a command in this JVM, and returns what it printed.
@@ -21,7 +15,7 @@ public final class OrdealAccess {
   public static String run(String... arguments) {
     StringWriter output = new StringWriter();
     PrintWriter printer = new PrintWriter(output, true);
-    int code = commandLine().setOut(printer).setErr(printer).execute(arguments);
+    int code = Ordeal.commandLine().setOut(printer).setErr(printer).execute(arguments);
     if (code == ExitCode.BAD_ARGUMENTS || code == ExitCode.HARNESS_FAILED) {
       throw new IllegalArgumentException(output.toString().strip());
     }

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.stack.ComposeService;
-import dev.ordeal.harness.stack.Stack;
+import dev.ordeal.environments.stack.ComposeService;
+import dev.ordeal.environments.stack.Stack;
 import dev.ordeal.history.text.Json;
+import dev.ordeal.runner.registry.Registry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,9 +7,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.junit.OrdealTrial;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;

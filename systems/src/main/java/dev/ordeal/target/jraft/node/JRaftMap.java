@@ -19,7 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The replicated map as the library wants it. A snapshot is one file with all values. */
-final class ReplicatedMap extends StateMachineAdapter {
+final class JRaftMap extends StateMachineAdapter {
   private static final String FILE = "map";
 
   private final TextMap map = new TextMap();

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Executes the requests of clients on the library's node. */
-final class Requests {
+final class JRaftRequests {
   private final Node node;
-  private final ReplicatedMap map;
+  private final JRaftMap map;
   private final String reads;
 
   /**
@@ -22,7 +22,7 @@ final class Requests {
    *
    * @param reads {@code linearizable}, {@code lease}, {@code local} or {@code log}
    */
-  Requests(Node node, ReplicatedMap map, String reads) {
+  JRaftRequests(Node node, JRaftMap map, String reads) {
     this.node = node;
     this.map = map;
     this.reads = reads;

@@ -35,7 +35,7 @@ public final class JRaftServer {
   private static void serve(String[] args) throws Exception {
     NodeConfig config = new NodeConfig(Path.of(args[0]));
     String reads = config.setting("reads");
-    ReplicatedMap map = new ReplicatedMap();
+    JRaftMap map = new JRaftMap();
     NodeOptions options = new NodeOptions();
     options.setFsm(map);
     options.setInitialConf(JRaftUtils.getConfiguration(config.joins() ? "" : config.members()));
@@ -65,7 +65,7 @@ public final class JRaftServer {
     Node node = group.start();
     new ClientPort(
             Admin.before(
-                new Requests(node, map, reads)::answer,
+                new JRaftRequests(node, map, reads)::answer,
                 config.name(),
                 () -> new JRaftAdmin(node, listen.getPort())))
         .serve(config.clients());

@@ -13,14 +13,14 @@ import java.util.function.Consumer;
  * The replicated map as the library wants it. Each chunk of a snapshot is a list of keys and values
  * in turn.
  */
-final class ReplicatedMap implements StateMachine {
+final class MicroRaftMap implements StateMachine {
   private static final String NEW_TERM = "";
 
   private final TextMap map = new TextMap();
   private final ApplyDelay delay = new ApplyDelay();
   private final int chunkCount;
 
-  ReplicatedMap(int chunkCount) {
+  MicroRaftMap(int chunkCount) {
     this.chunkCount = chunkCount;
   }
 

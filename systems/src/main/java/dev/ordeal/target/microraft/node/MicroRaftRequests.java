@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /** Executes the requests of clients on the library's node. */
-final class Requests {
+final class MicroRaftRequests {
   private static final long WATCH_MILLIS = 250;
 
   private final RaftNode node;
@@ -25,7 +25,7 @@ final class Requests {
    *
    * @param reads {@code linearizable}, {@code lease}, {@code local} or {@code log}
    */
-  Requests(RaftNode node, String reads) {
+  MicroRaftRequests(RaftNode node, String reads) {
     this.node = node;
     this.reads = reads;
   }

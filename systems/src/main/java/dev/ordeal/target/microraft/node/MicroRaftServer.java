@@ -50,7 +50,7 @@ public final class MicroRaftServer {
             .setMaxPendingLogEntryCount(MOST_PENDING)
             .build();
     Peers peers = new Peers(self, members);
-    ReplicatedMap map = new ReplicatedMap(Integer.parseInt(args[7]));
+    MicroRaftMap map = new MicroRaftMap(Integer.parseInt(args[7]));
     Journal journal = new Journal(Path.of(args[3]));
     Optional<RestoredRaftState> restored = journal.restored();
     RaftNode.RaftNodeBuilder builder =
@@ -71,7 +71,7 @@ public final class MicroRaftServer {
     node.start().join();
     new ClientPort(
             Admin.before(
-                new Requests(node, args[4])::answer,
+                new MicroRaftRequests(node, args[4])::answer,
                 Endpoint.nodeOf(self),
                 () -> new MicroRaftAdmin(node, Boolean.getBoolean("ordeal.catch-up"))))
         .serve(NodeConfig.address(args[2]));

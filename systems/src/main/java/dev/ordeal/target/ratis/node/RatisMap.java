@@ -31,7 +31,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 
 /** The replicated map as the library wants it. A snapshot is one file with all values. */
-final class ReplicatedMap extends BaseStateMachine {
+final class RatisMap extends BaseStateMachine {
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
   private final TextMap map = new TextMap();
   private final ApplyDelay delay = new ApplyDelay();

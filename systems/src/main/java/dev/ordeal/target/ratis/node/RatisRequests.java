@@ -15,10 +15,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
 /** Executes the requests of clients on the library's server. */
-final class Requests {
+final class RatisRequests {
   private final RaftServer.Division division;
   private final Optional<RaftClient> library;
-  private final ReplicatedMap map;
+  private final RatisMap map;
   private final String reads;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
@@ -29,8 +29,8 @@ final class Requests {
    * @param library the library's client, if requests go through it
    * @param reads {@code linearizable}, {@code lease}, {@code leader}, {@code local} or {@code log}
    */
-  Requests(
-      RaftServer.Division division, Optional<RaftClient> library, ReplicatedMap map, String reads) {
+  RatisRequests(
+      RaftServer.Division division, Optional<RaftClient> library, RatisMap map, String reads) {
     this.library = library;
     this.division = division;
     this.map = map;

@@ -53,7 +53,7 @@ public final class RatisServer {
     GRPC.setLevel(Level.WARNING);
     NodeConfig config = new NodeConfig(Path.of(args[0]));
     String reads = config.setting("reads");
-    ReplicatedMap map = new ReplicatedMap();
+    RatisMap map = new RatisMap();
     RaftGroup group = RaftGroup.valueOf(GROUP, members(config));
     RaftServer server =
         RaftServer.newBuilder()
@@ -68,7 +68,7 @@ public final class RatisServer {
         config.setting("calls").equals("client") ? Optional.of(client(group)) : Optional.empty();
     new ClientPort(
             Admin.before(
-                new Requests(server.getDivision(GROUP), client, map, reads)::answer,
+                new RatisRequests(server.getDivision(GROUP), client, map, reads)::answer,
                 config.name(),
                 () -> new RatisAdmin(server, group)))
         .serve(config.clients());

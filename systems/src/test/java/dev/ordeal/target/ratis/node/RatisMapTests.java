@@ -7,10 +7,10 @@ import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.Test;
 
 /** What the library demands of a state machine. */
-class ReplicatedMapTests {
+class RatisMapTests {
   @Test
   void it_is_paused_for_each_snapshot_that_another_node_sends() throws IOException {
-    ReplicatedMap map = new ReplicatedMap();
+    RatisMap map = new RatisMap();
     map.reinitialize();
 
     for (int snapshot = 0; snapshot < 2; snapshot++) {

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.target.paxos.sim;
 
-import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.environments.Deployment;
 import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.node.trace.TraceCheck;

@@ -1,11 +1,11 @@
-package dev.ordeal.harness.environment.jvm;
+package dev.ordeal.environments.simulated.jvm;
 
-import dev.ordeal.harness.stack.RestartPolicy;
+import dev.ordeal.environments.stack.RestartPolicy;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.Optional;
 
 /** Applies a container's restart policy, with Docker's waits. */
-final class Restarts {
+final class RestartTimer {
   private static final long FIRST_WAIT_NANOS = 100_000_000L;
   private static final long LONGEST_WAIT_NANOS = 60_000_000_000L;
 
@@ -22,7 +22,7 @@ final class Restarts {
 
   private boolean hasFailed;
 
-  Restarts(SimulationLoop loop, Runnable start) {
+  RestartTimer(SimulationLoop loop, Runnable start) {
     this.loop = loop;
     this.start = start;
   }
