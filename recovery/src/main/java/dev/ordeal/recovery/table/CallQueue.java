@@ -15,10 +15,8 @@ import dev.ordeal.runner.walk.Call;
 import dev.ordeal.runner.walk.WalkStep.BreakCall;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +34,7 @@ final class CallQueue {
   private static final Duration FOR_DROPS = Duration.ofMinutes(5);
 
   /** A held reply takes a minute, and each pair of services should get one. */
-  private static final Duration FOR_HOLDS = FOR_DROPS.plusMinutes(2);
+  private static final Duration OVERTIME_OF_HOLDS = Duration.ofMinutes(2);
 
   /**
    * Restarting a caller frees what it has leaked, which would hide the leak. The faults that need a
@@ -52,8 +50,7 @@ final class CallQueue {
   /** Docker waits longer and longer before it starts a service that keeps crashing. */
   private static final int CRASHES_IN_A_ROW = 3;
 
-  private final Optional<UnaryOperator<List<BreakCall>>> share;
-  private final long most;
+  private final FirstLooks<BreakCall> looks;
   private final Duration limit;
   private final Consumer<Command> output;
   private final List<Question> questions = new ArrayList<>();
@@ -64,19 +61,12 @@ final class CallQueue {
 
   private Optional<List<CallMap.Entry>> entries = Optional.empty();
   private Optional<String> obstacle = Optional.empty();
-  private Optional<String> whyUnlearned = Optional.empty();
   private boolean hasHiddenCalls;
 
-  /** The faults that {@code --seeds} has cut off. */
-  private List<BreakCall> beyondLimit = List.of();
-
   /** The likeliest fault of each write. */
-  private final Set<Question> needed = new HashSet<>();
+  private List<BreakCall> needed = List.of();
 
   private int learnedStarts;
-  private boolean takesDrops = true;
-  private boolean takesHolds = true;
-  private Duration spent = Duration.ZERO;
 
   /**
    * Plans the calls of a search.
@@ -88,8 +78,7 @@ final class CallQueue {
       long most,
       Duration limit,
       Consumer<Command> output) {
-    this.most = most;
-    this.share = share;
+    looks = new FirstLooks<>(share, most, FOR_DROPS, step -> CallOrder.writeOf(step.call()));
     this.limit = limit;
     this.output = output;
   }
@@ -111,7 +100,7 @@ final class CallQueue {
   }
 
   void learned(CallMap map) {
-    if (entries.isPresent() || share.isEmpty()) {
+    if (entries.isPresent() || !looks.arePlanned()) {
       return;
     }
     entries = Optional.of(map.entries());
@@ -120,14 +109,9 @@ final class CallQueue {
     unlearned.addAll(map.callers());
     noteObstacle();
     hasHiddenCalls = map.hidesCalls();
-    List<BreakCall> steps =
-        Evidence.neededFirst(share.orElseThrow().apply(CallOrder.of(map)), CallQueue::writeOf);
-    steps.stream().limit(most).forEach(this::add);
-    beyondLimit = steps.stream().skip(most).toList();
-    Set<Call.Request> writes = new HashSet<>();
-    questions.stream()
-        .filter(each -> writeOf(stepOf(each)).filter(writes::add).isPresent())
-        .forEach(needed::add);
+    List<BreakCall> steps = looks.choose(CallOrder.of(map));
+    steps.forEach(this::add);
+    needed = looks.needed(steps);
     if (!questions.isEmpty()) {
       output.accept(
           new Command.Say(
@@ -138,26 +122,18 @@ final class CallQueue {
     }
   }
 
-  private static Optional<Call.Request> writeOf(BreakCall step) {
-    return CallOrder.writeOf(step.call());
-  }
-
   /** A write is missing if none of its calls was broken, although one could have been. */
   Evidence evidence() {
-    if (share.isPresent() && (entries.isEmpty() || (hasHiddenCalls && obstacle.isPresent()))) {
+    if (looks.arePlanned() && (entries.isEmpty() || (hasHiddenCalls && obstacle.isPresent()))) {
       return new Evidence(List.of("any broken call"), 0);
     }
-    List<Question> broken = questions.stream().filter(each -> attempt(each).wasBroken()).toList();
-    Set<Call.Request> covered =
-        broken.stream().flatMap(each -> writeOf(stepOf(each)).stream()).collect(Collectors.toSet());
-    return new Evidence(
-        Stream.concat(unblocked().map(CallQueue::stepOf), beyondLimit.stream())
-            .flatMap(step -> writeOf(step).stream())
-            .distinct()
-            .filter(write -> !covered.contains(write))
-            .map(write -> "a broken call in " + write.words())
+    return looks.evidence(
+        "a broken call in",
+        questions.stream()
+            .filter(each -> attempt(each).wasBroken())
+            .map(CallQueue::stepOf)
             .toList(),
-        broken.size());
+        unblocked().map(CallQueue::stepOf));
   }
 
   private void noteObstacle() {
@@ -173,10 +149,7 @@ final class CallQueue {
 
   /** Hears the calls that a service makes only once. */
   void learnedStart(List<CallMap.Entry> once) {
-    List<BreakCall> steps =
-        share.orElseThrow().apply(CallOrder.ofStart(once)).stream()
-            .limit(Math.max(0, most - questions.size()))
-            .toList();
+    List<BreakCall> steps = looks.chooseMore(CallOrder.ofStart(once), questions.size());
     steps.forEach(this::add);
     entries =
         entries.map(all ->
@@ -202,16 +175,8 @@ final class CallQueue {
     return obstacle;
   }
 
-  void takeNoMore() {
-    takesDrops = false;
-    takesHolds = false;
-  }
-
-  /** Counts time in which a copy has taken first looks, and ends those once it is used up. */
-  void spend(long nanos) {
-    spent = spent.plusNanos(nanos);
-    takesDrops &= spent.compareTo(FOR_DROPS) <= 0;
-    takesHolds &= spent.compareTo(FOR_HOLDS) <= 0;
+  FirstLooks<BreakCall> looks() {
+    return looks;
   }
 
   /**
@@ -229,15 +194,13 @@ final class CallQueue {
                     .multipliedBy(
                         unlearned.size()
                             + waiting().filter(each -> stepOf(each).restartsCaller()).count()));
-    return Collections.min(List.of(needed, FOR_DROPS.minus(spent)));
+    return looks.timeLeft(needed);
   }
 
-  /** A suspicion that the table has forgotten is tried again, whatever time is left. */
   private Stream<Question> waiting() {
     return unblocked()
         .filter(each ->
-            each.forgottenSuspicion().isPresent()
-                || (stepOf(each).way().isLasting() ? takesHolds : takesDrops));
+            looks.admit(each, stepOf(each).way().isLasting() ? OVERTIME_OF_HOLDS : Duration.ZERO));
   }
 
   /** After a stuck stack or a lost item, each further call of those services would wait as long. */
@@ -265,22 +228,23 @@ final class CallQueue {
   /** Returns the next job of the copy that takes first looks. */
   Optional<Job> nextLook() {
     if (entries.isEmpty()) {
-      return Optional.<Job>of(new Job.LearnCalls()).filter(any -> share.isPresent() && takesDrops);
+      return Optional.<Job>of(new Job.LearnCalls())
+          .filter(any -> looks.arePlanned() && looks.goOn());
     }
     Optional<Question> next =
         waiting()
             .min(
                 Comparator.comparing((Question each) ->
                         crashes.getOrDefault(each.fault().target(), 0) >= CRASHES_IN_A_ROW)
-                    .thenComparing(each -> !needed.contains(each))
+                    .thenComparing(each -> !isNeeded(each))
                     .thenComparing(each -> stepOf(each).way().isLasting())
                     .thenComparing(each -> isQuick(each) == prefersRestarts())
                     .thenComparing(each -> isOfStart(each) != areStartsBehind()));
     boolean learnsFirst =
-        takesDrops
-            && questions.size() < most
+        looks.goOn()
+            && looks.hasRoom(questions.size())
             && !unlearned.isEmpty()
-            && next.filter(needed::contains).isEmpty()
+            && next.filter(this::isNeeded).isEmpty()
             && (prefersRestarts() || next.filter(CallQueue::isQuick).isEmpty())
             && next.filter(each ->
                     isOfStart(each) || (stepOf(each).restartsCaller() && !areStartsBehind()))
@@ -288,6 +252,10 @@ final class CallQueue {
     return learnsFirst
         ? Optional.of(new Job.LearnStart(unlearned.get(0)))
         : next.map(each -> each.trial(Kind.SHARED));
+  }
+
+  private boolean isNeeded(Question call) {
+    return needed.contains(stepOf(call));
   }
 
   private static boolean isOfStart(Question call) {
@@ -305,7 +273,8 @@ final class CallQueue {
   }
 
   private boolean prefersRestarts() {
-    return spent.compareTo(RESTARTS_FROM) >= 0 && spent.compareTo(RESTARTS_UNTIL) < 0;
+    return looks.spent().compareTo(RESTARTS_FROM) >= 0
+        && looks.spent().compareTo(RESTARTS_UNTIL) < 0;
   }
 
   /** Returns a job that mostly waits, and so can run beside that copy. */
@@ -318,22 +287,22 @@ final class CallQueue {
 
   /** Hears that a copy could not learn the calls. */
   void failedToLearn(RecoveryResult why) {
-    if (entries.isEmpty() && share.isPresent()) {
+    if (entries.isEmpty() && looks.arePlanned()) {
       entries = Optional.of(List.of());
       hasHiddenCalls = true;
-      whyUnlearned = Optional.of("no call is broken. " + why.words());
-      whyUnlearned.ifPresent(this::note);
+      String words = "no call is broken. " + why.words();
+      looks.failedToLearn(words);
+      note(words);
       obstacle = Optional.of(why.words().replaceFirst("\\.$", ""));
     }
   }
 
   /** Forgets a failure to learn the calls, so that a copy tries again. Returns its note. */
   Optional<String> beginAgain() {
-    Optional<String> outdated = whyUnlearned;
+    Optional<String> outdated = looks.beginAgain();
     if (outdated.isPresent()) {
       entries = Optional.empty();
       obstacle = Optional.empty();
-      whyUnlearned = Optional.empty();
     }
     return outdated;
   }
@@ -350,17 +319,17 @@ final class CallQueue {
         && report.finding().isEmpty()
         && report.result().details().brokenCalls() == 1
         && stepOf(trial.question()).resends() > 0
-        && takesDrops) {
+        && looks.goOn()) {
       add(CallOrder.inRuns(stepOf(trial.question())));
     }
   }
 
   /** Hears that a question has its answer. */
   void settled() {
-    if (takesHolds
+    if (looks.goOnWith(OVERTIME_OF_HOLDS)
         && questions.stream().filter(each -> each.isSettledAs(Outcome.UNCLEAR::equals)).count()
             >= MOST_UNCLEAR) {
-      takeNoMore();
+      looks.stop();
       note(
           "no further call is broken, since the result was unclear for " + MOST_UNCLEAR + " calls");
     }

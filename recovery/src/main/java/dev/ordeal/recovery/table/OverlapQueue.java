@@ -37,21 +37,14 @@ final class OverlapQueue {
   /** A busy machine may also delay a copy, but not this often. */
   private static final int MOST_QUEUED = 3;
 
-  private final Optional<UnaryOperator<List<Overlap>>> share;
-  private final long most;
+  private final FirstLooks<Overlap> looks;
   private final Consumer<Command> output;
   private final List<Overlap> waiting = new ArrayList<>();
   private final List<Question> questions = new ArrayList<>();
   private final Map<Question, OverlapFate> fates = new HashMap<>();
   private final List<Overlap> leftOut = new ArrayList<>();
 
-  /** The overlaps that {@code --seeds} has cut off. */
-  private final List<Overlap> beyondLimit = new ArrayList<>();
-
   private Optional<OverlapMap> map = Optional.empty();
-  private Optional<String> whyUnlearned = Optional.empty();
-  private boolean takesMore = true;
-  private Duration spent = Duration.ZERO;
 
   /**
    * Plans the overlaps of a search.
@@ -59,8 +52,7 @@ final class OverlapQueue {
    * @param share picks those that it tries; empty if it tries none
    */
   OverlapQueue(Optional<UnaryOperator<List<Overlap>>> share, long most, Consumer<Command> output) {
-    this.most = most;
-    this.share = share;
+    looks = new FirstLooks<>(share, most, BUDGET, this::writeOf);
     this.output = output;
   }
 
@@ -73,13 +65,10 @@ final class OverlapQueue {
   }
 
   void learned(OverlapMap requests) {
-    if (map.isEmpty() && share.isPresent()) {
+    if (map.isEmpty() && looks.arePlanned()) {
       map = Optional.of(requests);
       requests.remark().ifPresent(this::note);
-      List<Overlap> steps =
-          Evidence.neededFirst(share.get().apply(OverlapOrder.of(requests)), this::writeOf);
-      steps.stream().limit(most).forEach(waiting::add);
-      steps.stream().skip(most).forEach(beyondLimit::add);
+      waiting.addAll(looks.choose(OverlapOrder.of(requests)));
     }
   }
 
@@ -91,78 +80,53 @@ final class OverlapQueue {
 
   /** A write is missing if none of its overlaps has a verdict, although one could have had. */
   Evidence evidence() {
-    if (share.isPresent() && (map.isEmpty() || hasFailedToLearn())) {
+    if (looks.arePlanned() && (map.isEmpty() || looks.haveFailedToLearn())) {
       return new Evidence(List.of("any overlap"), 0);
     }
-    List<Call.Request> covered =
-        questions.stream()
-            .filter(each -> row(each).tried() > 0)
-            .map(each -> stepOf(each).request())
-            .toList();
-    return new Evidence(
-        Stream.of(
-                waiting.stream(),
-                questions.stream().filter(each -> !each.hasBegun()).map(OverlapQueue::stepOf),
-                beyondLimit.stream())
-            .flatMap(some -> some)
-            .flatMap(step -> writeOf(step).stream())
-            .distinct()
-            .filter(write -> !covered.contains(write))
-            .map(write -> "an overlap of " + write.words())
-            .toList(),
-        covered.size());
+    return looks.evidence(
+        "an overlap of",
+        questions.stream().filter(each -> row(each).tried() > 0).map(OverlapQueue::stepOf).toList(),
+        Stream.concat(
+            waiting.stream(),
+            questions.stream().filter(each -> !each.hasBegun()).map(OverlapQueue::stepOf)));
   }
 
   /** Hears that a copy could not learn the calls. */
   void failedToLearn(RecoveryResult why) {
-    if (map.isEmpty() && share.isPresent()) {
-      whyUnlearned = Optional.of("no requests are overlapped. " + why.words());
-      learned(new OverlapMap(List.of(), whyUnlearned));
+    if (map.isEmpty() && looks.arePlanned()) {
+      String words = "no requests are overlapped. " + why.words();
+      looks.failedToLearn(words);
+      learned(new OverlapMap(List.of(), Optional.of(words)));
     }
   }
 
   /** Forgets a failure to learn the calls, so that a copy tries again. Returns its note. */
   Optional<String> beginAgain() {
-    Optional<String> outdated = whyUnlearned;
+    Optional<String> outdated = looks.beginAgain();
     map = map.filter(any -> outdated.isEmpty());
-    whyUnlearned = Optional.empty();
     return outdated;
   }
 
-  /** Returns whether more time would not help, since the tests have failed under the taps. */
-  boolean hasFailedToLearn() {
-    return whyUnlearned.isPresent();
-  }
-
-  void takeNoMore() {
-    takesMore = false;
-  }
-
-  /** Counts time in which a copy has taken first looks, and ends those once it is used up. */
-  void spend(long nanos) {
-    spent = spent.plusNanos(nanos);
-    takesMore &= spent.compareTo(BUDGET) <= 0;
+  FirstLooks<Overlap> looks() {
+    return looks;
   }
 
   /** Estimates how long the first looks will go on. Each takes about two runs of the tests. */
   Duration timeLeft(Baseline first) {
     Duration needed = Duration.ofNanos(2 * first.runNanos()).multipliedBy(waiting.size());
-    return takesMore ? Collections.min(List.of(needed, BUDGET.minus(spent))) : Duration.ZERO;
+    return looks.timeLeft(needed);
   }
 
   /** Returns whether a copy has anything to do here. */
   boolean hasWork() {
     return unbegun().isPresent()
-        || (takesMore && share.isPresent() && (map.isEmpty() || !waiting.isEmpty()));
+        || (looks.goOn() && looks.arePlanned() && (map.isEmpty() || !waiting.isEmpty()));
   }
 
-  /**
-   * A table that has begun again has forgotten the questions that were open. One that was suspected
-   * is tried again, whatever time is left.
-   */
+  /** A table that has begun again has forgotten the questions that were open. */
   private Optional<Question> unbegun() {
     return questions.stream()
-        .filter(each -> !each.hasBegun() && (takesMore || each.forgottenSuspicion().isPresent()))
+        .filter(each -> !each.hasBegun() && looks.admit(each, Duration.ZERO))
         .findFirst();
   }
 
@@ -242,7 +206,7 @@ final class OverlapQueue {
   private void leaveOut(Predicate<Overlap> which) {
     waiting.stream().filter(which).forEach(leftOut::add);
     waiting.removeIf(which);
-    beyondLimit.removeIf(which);
+    looks.ruleOut(which);
   }
 
   /** Returns each request with what its overlaps have shown so far. */

@@ -126,10 +126,10 @@ public final class TableMachine {
   /** Takes an event and its time, and returns the commands that follow from it. */
   public List<Command> on(Event event, long nanos) {
     if (plan.timeLimit().isEmpty() && dispatcher().looksAtCalls()) {
-      calls.spend(nanos - now);
+      calls.looks().spend(nanos - now);
     }
     if (plan.timeLimit().isEmpty() && dispatcher().looksAtOverlaps()) {
-      overlaps.spend(nanos - now);
+      overlaps.looks().spend(nanos - now);
     }
     now = nanos;
     if (hear(event) && !isFinished) {
@@ -216,8 +216,8 @@ public final class TableMachine {
     if (dispatcher().hasBegunFault()
         && plan.timeLimit().filter(limit -> now - startNanos >= limit.toNanos()).isPresent()) {
       planner.takeNoMore();
-      calls.takeNoMore();
-      overlaps.takeNoMore();
+      calls.looks().stop();
+      overlaps.looks().stop();
     }
     for (Copy copy : dispatcher().copies()) {
       Optional<Job> job =

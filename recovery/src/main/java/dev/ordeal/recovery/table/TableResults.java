@@ -247,7 +247,7 @@ public final class TableResults {
   /** Says how much time would do for those, unless no call can be broken at all. */
   public Optional<String> shortfall(Duration took) {
     List<String> untried = untried();
-    if (untried.isEmpty() || whyNoCalls().isPresent() || overlaps.hasFailedToLearn()) {
+    if (untried.isEmpty() || whyNoCalls().isPresent() || overlaps.looks().haveFailedToLearn()) {
       return Optional.empty();
     }
     Duration more =
