@@ -10,16 +10,14 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.FailureEntry;
-import dev.ordeal.report.search.SearchRecord;
-import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.runner.Course;
 import dev.ordeal.runner.TrialSimulator;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.scenario.RunOutcome;
 import dev.ordeal.runner.scenario.Scenario;
+import dev.ordeal.search.PageKeeper.State;
 import dev.ordeal.search.explorer.Corpus;
 import dev.ordeal.search.explorer.CoveragePlan;
 import dev.ordeal.search.explorer.ExplorationProgress;
@@ -37,7 +35,6 @@ import dev.ordeal.targetapi.installed.SharedFiles;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -80,8 +77,7 @@ public final class ClusterSearch {
   private volatile SearchPlan plan;
   private final TrialSimulator simulator;
   private final SearchProgress progress;
-  private final RunDirectory directory;
-  private final WarningList warnings;
+  private final PageKeeper page;
   private final Deadline end;
   private final SearchTimes times;
   private final List<String> triedEarlier;
@@ -119,8 +115,7 @@ public final class ClusterSearch {
     times = new SearchTimes(progress.preparation());
     triedEarlier =
         plan.corpus().isEmpty() ? List.of() : new SeedFile(plan.corpus().get().path(), "").tried();
-    directory = plan.createDirectory();
-    warnings = new WarningList(plan, directory, progress);
+    page = new PageKeeper(plan, progress, SearchPage::write, () -> System.nanoTime() - startNanos);
     SharedFiles.willStoreIn(plan.store());
     end = Deadline.after(hasBudget() ? plan.bounds().time() : Durations.LONGEST, interrupted);
   }
@@ -147,13 +142,7 @@ public final class ClusterSearch {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } catch (TrialException | IOException | RuntimeException e) {
-      boolean isStopped =
-          interrupted.getAsBoolean()
-              || (e instanceof TrialException trial
-                  && trial.kind() == TrialException.Kind.INTERRUPTED);
-      search.save(
-          !isStopped,
-          isStopped ? List.of() : List.of(Secrets.masked(String.valueOf(e.getMessage()))));
+      search.save(State.after(e, interrupted.getAsBoolean()));
       throw e;
     }
   }
@@ -236,7 +225,7 @@ public final class ClusterSearch {
         RecoveryStrategy.trials(space)
             .map(cells ->
                 new SimulatedTable(
-                    cells, directory, RecoveryStrategy.hasOnlyTable(space), this::warn));
+                    cells, page.directory(), RecoveryStrategy.hasOnlyTable(space), this::warn));
     RecoveryStrategy.trials(space).stream()
         .flatMap(table -> table.leftOut().stream())
         .filter(words -> !notes.contains(words))
@@ -330,7 +319,7 @@ public final class ClusterSearch {
       notes.add("The target has a next version, but no trial upgraded a node.");
     }
     return new Result(
-        save(!end.interrupted().getAsBoolean(), counts.brokenActions()),
+        save(new State(!end.interrupted().getAsBoolean(), counts.brokenActions())),
         space,
         trials,
         triage.fresh(),
@@ -492,54 +481,36 @@ public final class ClusterSearch {
   }
 
   private void warn(Scenario scenario, RecoveryResult result) {
-    warnings.add(
-        scenario,
-        result,
-        warning -> list.known().stream().anyMatch(each -> each.failure().isLike(warning)));
+    page.warnings()
+        .add(
+            scenario,
+            result,
+            warning -> list.known().stream().anyMatch(each -> each.failure().isLike(warning)));
   }
 
   private void changed() {
     try {
-      save(false, List.of());
+      save(State.RUNNING);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private synchronized SearchPage save(boolean ended, List<String> errors) throws IOException {
-    List<FailureEntry> failures = new ArrayList<>(list.entries(plan, directory));
+  private synchronized SearchPage save(State state) throws IOException {
+    List<FailureEntry> failures = new ArrayList<>(list.entries(plan, page.directory()));
     if (plan.space().isPlanned()) {
       failures.addAll(list.withOtherFaults());
     }
-    SearchPage page =
-        new SearchPage(
-            new SearchRecord(
-                plan.name(),
-                plan.commands().search(),
-                plan.known().map(Path::toString).orElse(""),
-                ended,
-                (System.nanoTime() - startNanos) / 1_000_000,
-                failures,
-                counts.tried(),
-                errors,
-                Stream.concat(notes.stream(), status.map(CoveragePlan.Status::words).stream())
-                    .toList(),
-                recovery.map(table -> table.table().cells()).orElse(List.of()),
-                plan.subject(),
-                counts.connections(),
-                times.phases(),
-                recovery
-                    .flatMap(SimulatedTable::failedStart)
-                    .or(failedStart::reasonOfCell)
-                    .orElse(""),
-                List.of(),
-                warnings.entries(),
-                "",
-                List.of(),
-                List.of()),
-            directory);
-    page.write();
-    progress.saved(page);
-    return page;
+    return page.save(
+        state,
+        new PageKeeper.Findings(
+            plan.subject(),
+            failures,
+            counts.tried(),
+            Stream.concat(notes.stream(), status.map(CoveragePlan.Status::words).stream()).toList(),
+            recovery.map(table -> table.table().cells()).orElse(List.of()),
+            recovery.flatMap(SimulatedTable::failedStart).or(failedStart::reasonOfCell)),
+        new PageKeeper.OfSimulator(counts.connections(), times.phases()),
+        PageKeeper.OfRequests.NONE);
   }
 }

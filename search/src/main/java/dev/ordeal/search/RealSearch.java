@@ -24,7 +24,6 @@ import dev.ordeal.report.page.HtmlReport;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.CallTable;
 import dev.ordeal.report.search.OverlapTable;
-import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.report.search.Tried;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.runner.cells.RecoveryResult;
@@ -34,6 +33,7 @@ import dev.ordeal.runner.scenario.Scenario;
 import dev.ordeal.runner.scenario.ScenarioText;
 import dev.ordeal.runner.scenario.ScenarioTrial;
 import dev.ordeal.runner.walk.WalkStep;
+import dev.ordeal.search.PageKeeper.State;
 import dev.ordeal.search.explorer.Coverage;
 import dev.ordeal.search.explorer.ExplorationProgress;
 import dev.ordeal.targetapi.shell.Shell;
@@ -68,12 +68,7 @@ final class RealSearch {
     Place open(Setup setup, CopyScenarios scenarios);
   }
 
-  /** Writes the record and the page of a search. */
-  interface Pages {
-    void write(SearchPage page) throws IOException;
-  }
-
-  private final Pages pages;
+  private final PageKeeper page;
   private final SearchPlan plan;
   private final SearchProgress progress;
   private final BooleanSupplier interrupted;
@@ -85,8 +80,6 @@ final class RealSearch {
   private final TableMachine machine;
   private final TableRun run;
   private final RealFailures failures;
-  private final RunDirectory directory;
-  private final WarningList warnings;
   private final long startNanos;
 
   /** How many connections had left when the page was last saved. */
@@ -110,9 +103,8 @@ final class RealSearch {
       SearchProgress progress,
       BooleanSupplier interrupted,
       Places places,
-      Pages pages)
+      PageKeeper.Pages pages)
       throws IOException {
-    this.pages = pages;
     this.plan = plan;
     this.progress = progress;
     this.interrupted = interrupted;
@@ -138,8 +130,7 @@ final class RealSearch {
             startNanos);
     run = new TableRun(machine, place, this::carryOut);
     failures = new RealFailures(plan);
-    directory = plan.createDirectory();
-    warnings = new WarningList(plan, directory, progress);
+    page = new PageKeeper(plan, progress, pages, this::elapsedNanos);
   }
 
   private Setup firstSetup() {
@@ -186,16 +177,12 @@ final class RealSearch {
         "starting %s on %s; faults hit %s"
             .formatted(
                 stack().files(), stack().place(), String.join(", ", RealCells.faulted(stack()))));
-    save(false, List.of());
+    save(State.RUNNING);
     RealStack.Copies copies = place.copies();
     try (copies) {
       run.run(this::glance);
     } catch (TrialException | IOException | RuntimeException e) {
-      boolean isStopped =
-          e instanceof TrialException trial && trial.kind() == TrialException.Kind.INTERRUPTED;
-      save(
-          !isStopped,
-          isStopped ? List.of() : List.of(Secrets.masked(String.valueOf(e.getMessage()))));
+      save(State.after(e, /* isInterrupted= */ false));
       throw e;
     }
     RecoveryTally tally = machine.results().tally();
@@ -206,7 +193,7 @@ final class RealSearch {
     notes.addAll(failures.notes());
     List<Question> cells = settledCells();
     return new ClusterSearch.Result(
-        save(!interrupted.getAsBoolean(), List.of()),
+        save(new State(!interrupted.getAsBoolean(), List.of())),
         plan.space(),
         new ExplorationProgress(
             cells.size(),
@@ -260,7 +247,7 @@ final class RealSearch {
     Report report = question.answer().orElseThrow().trial();
     Job.Trial trial = (Job.Trial) report.job();
     if (!result.details().warnings().isEmpty() && report.tookEffect()) {
-      warnings.add(scenarioOf(trial), result, failures::accepts);
+      page.warnings().add(scenarioOf(trial), result, failures::accepts);
     } else if (result.outcome().isFailure() && report.provesFailure()) {
       try {
         correctSteps(report.run().orElseThrow().run(), trial);
@@ -309,13 +296,13 @@ final class RealSearch {
   private void keepUnconfirmed(Question question, Job.Trial trial) {
     String name = question.fault().name();
     Path file =
-        directory
+        page.directory()
             .path()
             .resolve("unconfirmed")
             .resolve(RunStore.folderName(name.replaceAll("\\W+", "-")) + ".scenario");
     try {
       Files.createDirectories(file.getParent());
-      directory.write(file, ScenarioText.of(scenarioOf(trial), List.of(name)));
+      page.directory().write(file, ScenarioText.of(scenarioOf(trial), List.of(name)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -337,14 +324,14 @@ final class RealSearch {
   private void saveIfDue() {
     if (!isSaved && System.nanoTime() - savedNanos > SAVE_NANOS) {
       try {
-        save(false, List.of());
+        save(State.RUNNING);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
   }
 
-  private SearchPage save(boolean hasEnded, List<String> errors) throws IOException {
+  private SearchPage save(State state) throws IOException {
     TableResults results = machine.results();
     List<Question> cells = settledCells();
     SortedMap<String, Long> faults = new TreeMap<>();
@@ -359,19 +346,17 @@ final class RealSearch {
       faults.put(WalkStep.Overlap.WORD, overlaps.tried());
     }
     List<String> ofEgress =
-        egress.tally().map(words -> hasEnded ? words : "so far, " + words).stream().toList();
+        egress.tally().map(words -> state.hasEnded() ? words : "so far, " + words).stream()
+            .toList();
     if (egress.isUsual()) {
       ofEgress.forEach(progress::usualNote);
     }
-    SearchPage page =
-        new SearchPage(
-            new SearchRecord(
-                plan.name(),
-                plan.commands().search(),
-                plan.known().map(Path::toString).orElse(""),
-                hasEnded,
-                elapsedNanos() / 1_000_000,
-                failures.entries(directory),
+    SearchPage saved =
+        page.save(
+            state,
+            new PageKeeper.Findings(
+                plan.subject() + " on " + stack().place(),
+                failures.entries(page.directory()),
                 new Tried(
                     cells.size() + calls.broken() + overlaps.tried(),
                     failed(cells) + calls.failed() + overlaps.failed(),
@@ -380,26 +365,20 @@ final class RealSearch {
                     new TreeSet<>(),
                     List.of(),
                     List.of()),
-                errors,
                 Stream.of(notes, results.notes(), place.copies().leftBehind(), ofEgress)
                     .flatMap(Collection::stream)
                     .toList(),
                 results.cells(),
-                plan.subject() + " on " + stack().place(),
-                List.of(),
-                List.of(),
-                results.tally().failedStart().orElse(""),
+                results.tally().failedStart()),
+            PageKeeper.OfSimulator.NONE,
+            new PageKeeper.OfRequests(
                 calls.rows(),
-                warnings.entries(),
                 results.whyNoCalls().orElse(""),
                 overlaps.rows(),
-                results.tally().unfit().isPresent() ? List.of() : results.untried()),
-            directory);
-    pages.write(page);
-    progress.saved(page);
+                results.tally().unfit().isPresent() ? List.of() : results.untried()));
     isSaved = true;
     savedLeft = egress.left();
     savedNanos = System.nanoTime();
-    return page;
+    return saved;
   }
 }
