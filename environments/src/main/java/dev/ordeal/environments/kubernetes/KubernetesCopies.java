@@ -10,6 +10,7 @@ import dev.ordeal.environments.RealStack;
 import dev.ordeal.environments.egress.EgressPolicy;
 import dev.ordeal.environments.egress.SharedHosts;
 import dev.ordeal.environments.local.HostProcess;
+import dev.ordeal.environments.local.link.PortSwitch;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import java.io.IOException;
@@ -41,7 +42,7 @@ final class KubernetesCopies implements RealStack.Copies {
   private final List<KubernetesDeployment> started = new ArrayList<>();
   private final EgressPolicy egress = new EgressPolicy();
   private final LastingDisks disks = new LastingDisks();
-  private Optional<LocalPorts> ports = Optional.empty();
+  private Optional<PortSwitch<ServiceRoutes>> ports = Optional.empty();
   private Optional<Duration> firstStart = Optional.empty();
 
   KubernetesCopies(KubernetesTarget target, String context) {
@@ -57,11 +58,11 @@ final class KubernetesCopies implements RealStack.Copies {
   }
 
   /** Takes the ports, once. */
-  private synchronized LocalPorts prepare() throws EnvironmentException {
+  private synchronized PortSwitch<ServiceRoutes> prepare() throws EnvironmentException {
     if (ports.isEmpty()) {
       try {
         HostProcess.removeLeftovers();
-        ports = Optional.of(new LocalPorts(target.servicePorts()));
+        ports = Optional.of(ServicePort.hold(target.servicePorts()));
       } catch (ClusterException | IOException e) {
         throw new EnvironmentException(e.getMessage(), e);
       }
@@ -183,7 +184,7 @@ final class KubernetesCopies implements RealStack.Copies {
 
   @Override
   public synchronized boolean keepsClients() {
-    return ports.filter(LocalPorts::keepsClients).isPresent();
+    return ports.filter(PortSwitch::keepsClients).isPresent();
   }
 
   @Override
@@ -193,6 +194,6 @@ final class KubernetesCopies implements RealStack.Copies {
 
   @Override
   public synchronized void close() {
-    ports.ifPresent(LocalPorts::close);
+    ports.ifPresent(PortSwitch::close);
   }
 }

@@ -15,6 +15,7 @@ import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.environments.egress.Egress;
 import dev.ordeal.environments.egress.EgressPolicy;
 import dev.ordeal.environments.local.HostProcess;
+import dev.ordeal.environments.local.link.PortSwitch;
 import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence.Effect;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
 final class KubernetesDeployment implements Deployment, Containers, Pods {
 
   private final KubernetesTarget target;
-  private final LocalPorts ports;
+  private final PortSwitch<ServiceRoutes> ports;
   private final Egress egress;
   private final LastingDisks disks;
   private final Namespace namespace;
@@ -69,7 +70,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
       KubernetesTarget target,
       String context,
       Duration startLimit,
-      LocalPorts ports,
+      PortSwitch<ServiceRoutes> ports,
       EgressPolicy egress,
       LastingDisks disks) {
     this.egress = new Egress(egress, System::nanoTime);
@@ -167,7 +168,7 @@ final class KubernetesDeployment implements Deployment, Containers, Pods {
 
   @Override
   public Execution runOnHost(List<String> command) {
-    ports.leadTo(routes.orElseThrow());
+    ports.leadTo(routes.orElseThrow(), routes.orElseThrow().routes());
     return start(command);
   }
 

@@ -1,7 +1,11 @@
 package dev.ordeal.environments.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.local.link.PortRelay;
+import dev.ordeal.environments.local.link.PortSwitch;
 import dev.ordeal.workload.settings.Nearest;
+import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,5 +50,26 @@ record ServicePort(int local, String service, int port) {
   boolean leadsTo(Workload workload, List<Manifest> manifests) {
     JsonNode selector = manifest(manifests).json().at("/spec/selector");
     return !selector.isEmpty() && workload.manifest().hasPodLabels(selector);
+  }
+
+  /** Listens on the ports of {@code --port}. */
+  static PortSwitch<ServiceRoutes> hold(List<ServicePort> all)
+      throws IOException, EnvironmentException {
+    PortSwitch<ServiceRoutes> ports = new PortSwitch<>();
+    for (ServicePort each : all) {
+      if (!PortRelay.mayHold(each.local())) {
+        ports.close();
+        throw EnvironmentException.refusal(
+            "--port: your user may not listen on port %s: choose one above 1023"
+                .formatted(each.local()));
+      }
+      if (ports.relay().hold(List.of(each.local()), /* isUdp= */ false).isEmpty()) {
+        ports.close();
+        throw EnvironmentException.refusal(
+            "--port: %s is in use on this machine: end its user, such as a kubectl port-forward, or choose another"
+                .formatted(each.local()));
+      }
+    }
+    return ports;
   }
 }

@@ -8,12 +8,12 @@ import com.github.dockerjava.api.model.ContainerPort;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.docker.cluster.DockerCleanup;
 import dev.ordeal.environments.local.link.PortRelay;
+import dev.ordeal.environments.local.link.PortSwitch;
 import dev.ordeal.environments.stack.ComposeService;
 import dev.ordeal.environments.stack.PortMapping;
 import dev.ordeal.environments.stack.Stack;
 import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -55,20 +55,17 @@ final class HostPorts implements AutoCloseable {
   }
 
   private final DockerClient client;
-  private final PortRelay relay;
+  private final PortSwitch<ReachableCopy> ports = new PortSwitch<>();
   private final Map<PortRelay.Port, Inner> held = new LinkedHashMap<>();
 
   /** The ports that this user may not listen on. The engine publishes them, for the only copy. */
   private final Map<PortRelay.Port, Inner> privileged = new LinkedHashMap<>();
 
   private final Timer polls = new Timer("ordeal-port-polls", /* isDaemon= */ true);
-  private boolean keepsClients;
-  private Optional<ReachableCopy> reached = Optional.empty();
 
   /** Holds all ports of a stack, and refuses if one is in use. */
   HostPorts(DockerClient client, Stack stack) throws EnvironmentException, IOException {
     this.client = client;
-    relay = new PortRelay();
     try {
       for (ComposeService service : stack.services()) {
         for (PortMapping mapping : service.ports().stream().distinct().toList()) {
@@ -108,7 +105,8 @@ final class HostPorts implements AutoCloseable {
           privileged.put(new PortRelay.Port(choices.get(0), !mapping.isTcp()), inner);
         } else {
           held.put(
-              relay
+              ports
+                  .relay()
                   .hold(choices, !mapping.isTcp())
                   .orElseThrow(() -> UsersCopy.usedPort(mapping, service)),
               inner);
@@ -133,15 +131,15 @@ final class HostPorts implements AutoCloseable {
 
   /** Makes a service of a copy publish its ports where the engine likes, except privileged ones. */
   void publish(ComposeService service, ObjectNode keys) {
-    ArrayNode ports = keys.putArray("ports");
+    ArrayNode published = keys.putArray("ports");
     held.values().stream()
         .filter(inner -> inner.service().equals(service.name()))
         .map(inner -> "127.0.0.1::" + inner.words())
         .distinct()
-        .forEach(ports::add);
+        .forEach(published::add);
     privileged.forEach((port, inner) -> {
       if (inner.service().equals(service.name())) {
-        ports.add("127.0.0.1:" + port.number() + ":" + inner.words());
+        published.add("127.0.0.1:" + port.number() + ":" + inner.words());
       }
     });
   }
@@ -161,22 +159,19 @@ final class HostPorts implements AutoCloseable {
 
   /** Leads the ports to a copy, and ends the connections to any other. */
   synchronized void leadTo(ReachableCopy copy) throws IOException {
-    if (!isReached(copy)) {
-      relay.dropConnections();
-    }
-    reached = Optional.of(copy);
-    follow(copy);
-    keepsClients |= relay.hasClients();
-  }
-
-  private boolean isReached(ReachableCopy copy) {
-    return reached.filter(copy::equals).isPresent();
+    ports.leadTo(copy, routesTo(copy));
   }
 
   /** Brings the routes up to date with a copy's containers, if the ports lead to it. */
   synchronized void follow(ReachableCopy copy) throws IOException {
-    if (!isReached(copy) || held.isEmpty()) {
-      return;
+    if (ports.reached().equals(Optional.of(copy))) {
+      ports.follow(copy, routesTo(copy));
+    }
+  }
+
+  private Map<PortRelay.Port, PortRelay.Route> routesTo(ReachableCopy copy) throws IOException {
+    if (held.isEmpty()) {
+      return Map.of();
     }
     InetAddress loopback = InetAddress.getAllByName("127.0.0.1")[0];
     Map<Inner, PortRelay.Route> found = new HashMap<>();
@@ -202,13 +197,14 @@ final class HostPorts implements AutoCloseable {
     Map<PortRelay.Port, PortRelay.Route> routes = new HashMap<>();
     held.forEach((port, inner) ->
         Optional.ofNullable(found.get(inner)).ifPresent(route -> routes.put(port, route)));
-    relay.lead(routes);
+    return routes;
   }
 
   /** A container can start again, and so get other ports, while a client is using them. */
   private synchronized void poll() {
     try {
-      if (reached.filter(copy -> keepsClients || copy.runsCommand()).isPresent()) {
+      Optional<ReachableCopy> reached = ports.reached();
+      if (reached.filter(copy -> keepsClients() || copy.runsCommand()).isPresent()) {
         follow(reached.get());
       }
     } catch (IOException | RuntimeException e) {
@@ -216,27 +212,17 @@ final class HostPorts implements AutoCloseable {
     }
   }
 
-  synchronized void leave(ReachableCopy copy) throws IOException {
-    if (isReached(copy)) {
-      reached = Optional.empty();
-      relay.lead(Map.of());
-      relay.dropConnections();
-    }
+  void leave(ReachableCopy copy) {
+    ports.leave(copy);
   }
 
-  /** Returns whether a connection was still open when a later command began. */
-  synchronized boolean keepsClients() {
-    return keepsClients;
+  boolean keepsClients() {
+    return ports.keepsClients();
   }
 
   @Override
-  public synchronized void close() {
+  public void close() {
     polls.cancel();
-    reached = Optional.empty();
-    try {
-      relay.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    ports.close();
   }
 }
