@@ -19,12 +19,9 @@ import dev.ordeal.search.explorer.Heartbeat;
 import dev.ordeal.targetapi.shell.Shell;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -200,33 +197,29 @@ final class RecheckCommand implements Callable<Integer> {
   }
 
   private void print(Recheck result, TrialSimulator simulator) throws TrialException, IOException {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("answer", result.answer().word());
-    fields.put("now", result.count());
-    result.before().ifPresent(count -> fields.put("saved", count));
-    fields.put("otherFailures", result.others().size());
-    fields.put("undecided", result.doubts().size());
     List<String> lines = new ArrayList<>();
     lines.add(
-        result.answer().word()
-            + ": "
-            + (save
-                ? result.count().words()
-                    + " runs fail now; "
-                    + (result.same().isEmpty() ? "nothing was saved" : "saved in " + path)
-                : result.words()));
+        save
+            ? result.count().words()
+                + " runs fail now; "
+                + (result.same().isEmpty() ? "nothing was saved" : "saved in " + path)
+            : result.words());
+    Optional<Path> report = Optional.empty();
     if (result.example().isPresent()) {
       Function<Path, String> replay = file -> Shell.ordeal("replay", file) + UserClassPath.option();
       RunDirectory run = result.example().get().store(store.path(), simulator, replay);
-      fields.put("report", run.report().toString());
-      lines.addAll(
-          List.of(
-              result.example().get().words(),
-              "again:  " + replay.apply(run.path().resolve(ScenarioTrial.STEPS)),
-              "report: " + run.report()));
+      report = Optional.of(run.report());
+      lines.add(result.example().get().words());
+      lines.add("again:  " + replay.apply(run.path().resolve(ScenarioTrial.STEPS)));
     }
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(json ? JsonLine.of(fields) : String.join("\n", lines) + "\n");
-    out.flush();
+    new RecheckOutput(
+            result.answer(),
+            result.count(),
+            result.before(),
+            result.others().size(),
+            result.doubts().size(),
+            lines,
+            report)
+        .print(spec.commandLine().getOut(), json);
   }
 }

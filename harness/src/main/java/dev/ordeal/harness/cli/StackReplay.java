@@ -19,8 +19,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -147,17 +146,14 @@ record StackReplay(Scenario scenario, PrintWriter out, PrintWriter err, boolean 
   }
 
   private void print(Recheck.Answer answer, int runs, String words, ScenarioRun.Ended last) {
-    Optional<String> report = last.run().map(result -> result.run().report().toString());
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("answer", answer.word());
-    fields.put("now", new Recheck.Count(answer == Recheck.Answer.STILL_FAILS ? 1 : 0, runs));
-    fields.put("otherFailures", answer == Recheck.Answer.FAILS_IN_ANOTHER_WAY ? 1 : 0);
-    fields.put("undecided", answer == Recheck.Answer.CANNOT_TELL ? 1 : 0);
-    report.ifPresent(path -> fields.put("report", path));
-    out.print(
-        json
-            ? JsonLine.of(fields)
-            : answer.word() + ": " + words + report.map("\nreport: "::concat).orElse("") + "\n");
-    out.flush();
+    new RecheckOutput(
+            answer,
+            new Recheck.Count(answer == Recheck.Answer.STILL_FAILS ? 1 : 0, runs),
+            Optional.empty(),
+            answer == Recheck.Answer.FAILS_IN_ANOTHER_WAY ? 1 : 0,
+            answer == Recheck.Answer.CANNOT_TELL ? 1 : 0,
+            List.of(words),
+            last.run().map(result -> result.run().report()))
+        .print(out, json);
   }
 }
