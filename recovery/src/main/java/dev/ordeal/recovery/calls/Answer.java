@@ -2,6 +2,7 @@ package dev.ordeal.recovery.calls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.ordeal.targetapi.request.HttpMessage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -9,14 +10,12 @@ import java.io.InputStream;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
@@ -43,15 +42,6 @@ public record Answer(
   /** The taps record no more of an answer than this. */
   public static final int MOST_BYTES = 256 << 10;
 
-  private static final int HEX = 16;
-
-  /** Answers with a status of 1xx only precede the real one. */
-  private static final String INTERIM = "(?:HTTP/1\\.1 10[023](?>.*?\\r\\n\\r\\n))*+";
-
-  private static final Pattern ONLY_INTERIM = Pattern.compile("(?s)" + INTERIM);
-  private static final Pattern HEAD =
-      Pattern.compile("(?s)" + INTERIM + "HTTP/1\\.\\d ([2-5]\\d\\d)(.*?\\r\\n)\\r\\n");
-  private static final Pattern CHUNK = Pattern.compile("\\G\\s*+(\\p{XDigit}{1,7})[^\\n]*+\\n");
   private static final Pattern TOKEN = Pattern.compile("\\w++(?:[.:-]\\w++)*+");
 
   /** An id or a time has digits, or capitals in its middle. */
@@ -61,70 +51,35 @@ public record Answer(
 
   /** Returns whether these bytes are an HTTP answer whose length says that nothing is missing. */
   public static boolean isWhole(String bytes) {
-    Matcher head = HEAD.matcher(bytes);
-    return head.lookingAt() && isWhole(bytes, head);
-  }
-
-  private static boolean isWhole(String bytes, Matcher head) {
-    return header(head.group(2), "transfer-encoding").isPresent()
-        ? bytes.length() > head.end() && bytes.endsWith("\n0\r\n\r\n")
-        : header(head.group(2), "content-length")
-            .map(length -> length.equals(Integer.toString(bytes.length() - head.end())))
-            .orElse(List.of("204", "304").contains(head.group(1)));
+    return HttpMessage.answer(bytes).filter(HttpMessage::isWhole).isPresent();
   }
 
   /** Returns whether these bytes only announce an answer. */
   static boolean isInterim(byte[] bytes) {
-    return bytes.length > 0 && ONLY_INTERIM.matcher(new String(bytes, ISO_8859_1)).matches();
+    return bytes.length > 0 && HttpMessage.afterInterim(new String(bytes, ISO_8859_1)).isEmpty();
   }
 
   /** Reads an answer, unless it is no HTTP. */
   public static Optional<Answer> of(byte[] bytes) {
-    String text = new String(bytes, ISO_8859_1);
-    Matcher head = HEAD.matcher(text);
-    if (!head.lookingAt()) {
-      return Optional.empty();
-    }
-    String headers = head.group(2);
-    String raw = text.substring(head.end());
+    return HttpMessage.answer(new String(bytes, ISO_8859_1))
+        .map(message -> of(message, bytes.length));
+  }
+
+  private static Answer of(HttpMessage message, int bytes) {
     Optional<String> body =
-        decoded(
-            header(headers, "transfer-encoding").isPresent() ? unchunked(raw) : raw,
-            header(headers, "content-encoding").orElse("identity"));
-    String location = header(headers, "location").orElse("");
-    return Optional.of(
-        new Answer(
-            Integer.parseInt(head.group(1)),
-            location,
-            body.orElse(""),
-            tokensOf(location + " " + body.orElse("")),
-            isWhole(text, head),
-            bytes.length < MOST_BYTES
-                && body.filter(all -> all.length() < MOST_BYTES).isPresent()));
+        decoded(message.body(), message.headers().getOrDefault("content-encoding", "identity"));
+    String location = message.headers().getOrDefault("location", "");
+    return new Answer(
+        message.status(),
+        location,
+        body.orElse(""),
+        tokensOf(location + " " + body.orElse("")),
+        message.isWhole(),
+        bytes < MOST_BYTES && body.filter(all -> all.length() < MOST_BYTES).isPresent());
   }
 
   static List<String> tokensOf(String text) {
     return TOKEN.matcher(text).results().map(MatchResult::group).toList();
-  }
-
-  /** Returns a header's value. Each line of the headers follows a line break, and ends with one. */
-  static Optional<String> header(String headers, String name) {
-    int at = headers.toLowerCase(Locale.ROOT).indexOf("\n" + name + ":");
-    return at < 0
-        ? Optional.empty()
-        : Optional.of(
-            headers.substring(at + name.length() + 2, headers.indexOf('\n', at + 1)).strip());
-  }
-
-  static String unchunked(String raw) {
-    StringBuilder body = new StringBuilder();
-    Matcher chunk = CHUNK.matcher(raw);
-    while (chunk.find()) {
-      int end = Math.min(raw.length(), chunk.end() + Integer.parseInt(chunk.group(1), HEX));
-      body.append(raw, chunk.end(), end);
-      chunk.region(end, raw.length());
-    }
-    return body.toString();
   }
 
   private static Optional<String> decoded(String body, String encoding) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.ordeal.environments.CallTaps;
 import dev.ordeal.runner.walk.Call;
+import dev.ordeal.targetapi.request.HttpMessage;
 import java.io.ByteArrayOutputStream;
 import java.util.HashSet;
 import java.util.Optional;
@@ -96,22 +97,16 @@ public final class Exchange implements CallTaps.Observer {
 
   /** Returns the request's body, with a character for each byte. */
   public synchronized String body() {
-    String raw = head().isEmpty() ? "" : sent.toString(ISO_8859_1).substring(head().length() + 2);
-    return isChunked() ? Answer.unchunked(raw) : raw;
-  }
-
-  private boolean isChunked() {
-    return Answer.header(head(), "transfer-encoding").isPresent();
+    return message().map(HttpMessage::body).orElse("");
   }
 
   /** Returns whether all of the request has been recorded. */
   public synchronized boolean isSent() {
-    return isChunked()
-        ? sent.toString(ISO_8859_1).endsWith("\n0\r\n\r\n")
-        : !head().isEmpty()
-            && Answer.header(head(), "content-length")
-                .orElse("0")
-                .equals(Integer.toString(body().length()));
+    return message().filter(HttpMessage::isWhole).isPresent();
+  }
+
+  private Optional<HttpMessage> message() {
+    return HttpMessage.request(sent.toString(ISO_8859_1));
   }
 
   public long beganNanos() {

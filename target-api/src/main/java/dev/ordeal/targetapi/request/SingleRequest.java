@@ -1,8 +1,8 @@
 package dev.ordeal.targetapi.request;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -12,9 +12,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One HTTP request over a connection of its own. Both HTTP clients of the JDK send a GET again if
@@ -45,13 +44,12 @@ public final class SingleRequest {
   }
 
   private final Socket socket;
-  private final InputStream in;
+  private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private final long deadline;
   private boolean isOpenEnded;
 
-  private SingleRequest(Socket socket, long deadline) throws IOException {
+  private SingleRequest(Socket socket, long deadline) {
     this.socket = socket;
-    this.in = new BufferedInputStream(socket.getInputStream());
     this.deadline = deadline;
   }
 
@@ -70,13 +68,13 @@ public final class SingleRequest {
       SingleRequest sent = begin(socket, host, port, request, connect, deadline);
       answer = sent.answer();
       mayBeCut = sent.isOpenEnded;
-    } catch (NumberFormatException e) {
-      throw new IOException("the answer is not HTTP: " + e.getMessage(), e);
     }
     if (mayBeCut) {
       // A kill ends the connection just as the end of the body does, so the server must still live.
       try (Socket socket = new Socket()) {
-        begin(socket, host, port, PING, connect, deadline).line();
+        if (!begin(socket, host, port, PING, connect, deadline).receive()) {
+          throw endedEarly();
+        }
       } catch (IOException e) {
         throw new IOException(
             "the answer has no length and may be cut off: the server then did not answer OPTIONS /",
@@ -136,65 +134,41 @@ public final class SingleRequest {
   }
 
   private Answer answer() throws IOException {
-    int status;
-    Map<String, String> headers = new HashMap<>();
-    do {
-      status = Integer.parseInt(line().replaceFirst("HTTP/1\\.. (\\d+).*", "$1"));
-      headers.clear();
-      for (String line = line(); !line.isEmpty(); line = line()) {
-        String[] header = line.split(":", 2);
-        headers.put(header[0].toLowerCase(Locale.ROOT), header[header.length - 1].strip());
-      }
-    } while (status / 100 == 1); // An interim answer has no body, and the final one follows.
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    if (headers.getOrDefault("transfer-encoding", "").equalsIgnoreCase("chunked")) {
-      for (int size = chunkSize(); size > 0; size = chunkSize()) {
-        copy(size, body);
-        line();
-      }
-    } else if (headers.containsKey("content-length")) {
-      copy(Integer.parseInt(headers.get("content-length")), body);
-    } else if (status != NO_CONTENT) {
-      isOpenEnded = true;
-      for (int next = read(); next >= 0; next = read()) {
-        body.write(next);
+    Optional<HttpMessage> message = Optional.empty();
+    while (message.filter(HttpMessage::isWhole).isEmpty() && receive()) {
+      String text = received.toString(ISO_8859_1);
+      message = HttpMessage.answer(text);
+      String rest = HttpMessage.afterInterim(text);
+      if (message.isEmpty() && rest.contains("\n") && !rest.startsWith("HTTP/1.")) {
+        throw new IOException("the answer is not HTTP: " + rest.lines().findFirst().orElseThrow());
       }
     }
-    return new Answer(status, headers, body.toString(UTF_8));
+    HttpMessage all =
+        message
+            .filter(each -> each.framing() != HttpMessage.Framing.UNFINISHED)
+            .orElseThrow(SingleRequest::endedEarly);
+    isOpenEnded = !all.isWhole();
+    return new Answer(
+        all.status(), all.headers(), new String(all.body().getBytes(ISO_8859_1), UTF_8));
   }
 
-  private int chunkSize() throws IOException {
-    return Integer.parseInt(line().split(";", 2)[0], 16);
+  private static EOFException endedEarly() {
+    return new EOFException("the connection ended before the answer did");
   }
 
-  private void copy(int bytes, ByteArrayOutputStream to) throws IOException {
-    for (int i = 0; i < bytes; i++) {
-      to.write(expect());
-    }
-  }
-
-  private String line() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = expect(); next != '\n'; next = expect()) {
-      line.append((char) next);
-    }
-    return line.toString().strip();
-  }
-
-  private int expect() throws IOException {
-    int next = read();
-    if (next < 0) {
-      throw new EOFException("the connection ended before the answer did");
-    }
-    return next;
-  }
-
-  private int read() throws IOException {
+  /** Takes what has arrived, and returns false at the end of the connection. */
+  private boolean receive() throws IOException {
     long millis = (deadline - System.nanoTime()) / 1_000_000;
     if (millis <= 0) {
       throw new IOException("the answer did not end in time");
     }
     socket.setSoTimeout((int) millis);
-    return in.read();
+    InputStream in = socket.getInputStream();
+    int first = in.read();
+    if (first >= 0) {
+      received.write(first);
+      received.writeBytes(in.readNBytes(in.available()));
+    }
+    return first >= 0;
   }
 }
