@@ -1,3 +1,4 @@
+@import dev.ordeal.check.explain.Phrases
 @import dev.ordeal.report.page.AffectedOperations
 @import dev.ordeal.report.page.ReportData
 @import static dev.ordeal.report.Quantities.count

@@ -1,3 +1,4 @@
+@import dev.ordeal.check.explain.Phrases
 @import dev.ordeal.report.page.FileLinks
 @import dev.ordeal.report.page.ReportData
 @import static dev.ordeal.report.Quantities.count

@@ -1,3 +1,4 @@
+@import dev.ordeal.check.explain.Phrases
 @import static dev.ordeal.report.Quantities.count
 @param int rows
 @param int max

@@ -37,9 +37,9 @@
 @endif
 <section id="glance">
 <dl class="tiles">
-@template.tile(name = "Trials", figure = Quantities.count(search.tried().trials()))
-@template.tile(name = "Failed", figure = Quantities.count(search.tried().failed()))
-@template.tile(name = Phrases.capitalized(page.undecided()), figure = Quantities.count(search.tried().undecided()))
+@template.tile(name = "Trials", figure = Phrases.number(search.tried().trials()))
+@template.tile(name = "Failed", figure = Phrases.number(search.tried().failed()))
+@template.tile(name = Phrases.capitalized(page.undecided()), figure = Phrases.number(search.tried().undecided()))
 @template.tile(name = "Duration", figure = Quantities.duration(search.millis() * 1_000_000))
 </dl>
 </section>
@@ -60,7 +60,7 @@
         @if(!failure.needs().isEmpty())
             <dl class="facts">
             <div><dt>Needs</dt><dd>${failure.needs()}</dd></div>
-            <div><dt>Trials that failed like it</dt><dd>${Quantities.count(failure.trials())} of ${Quantities.count(search.tried().trials())}</dd></div>
+            <div><dt>Trials that failed like it</dt><dd>${Phrases.number(failure.trials())} of ${Phrases.number(search.tried().trials())}</dd></div>
             @if(!failure.run().isEmpty())
                 <div><dt>A failing run</dt><dd><a href="${failure.run()}/report.html">Report</a></dd></div>
             @endif
@@ -123,7 +123,7 @@
     <h2>New behaviour over time</h2>
     <p>${page.advice()}</p>
     <figure class="growth">
-    <small>${Quantities.count(page.most())} behaviours</small>
+    <small>${Phrases.number(page.most())} behaviours</small>
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label="Behaviours seen so far, over the time of the search">
     @for(var line : page.lines())
         <path d="${line}"/>
@@ -143,7 +143,7 @@
         <p>How often each fault was injected:</p>
         <dl class="tiles">
         @for(var fault : search.tried().faults().entrySet())
-            @template.tile(name = fault.getKey(), figure = Quantities.count(fault.getValue()))
+            @template.tile(name = fault.getKey(), figure = Phrases.number(fault.getValue()))
         @endfor
         </dl>
     @endif
@@ -155,7 +155,7 @@
     <section id="undecided">
     <h2>Trials ${page.undecided()}</h2>
     @for(var reason : search.tried().reasons())
-        <p><strong>${Quantities.count(reason.trials(), "trial")}.</strong> ${reason.words()}</p>
+        <p><strong>${Phrases.count(reason.trials(), "trial")}.</strong> ${reason.words()}</p>
         <pre class="command"><code>${reason.command()}</code></pre>
     @endfor
     </section>

@@ -1,3 +1,4 @@
+@import dev.ordeal.check.explain.Phrases
 @import dev.ordeal.report.page.Account
 @import static dev.ordeal.report.Quantities.count
 @param Account account

@@ -1,5 +1,6 @@
 package dev.ordeal.report;
 
+import dev.ordeal.check.explain.Phrases;
 import java.util.OptionalDouble;
 
 /**
@@ -49,12 +50,12 @@ public record OperationCounts(
 
   /** Returns the four counts in words: {@code 3,144 ok, 46 refused, 414 fail, 13 unknown}. */
   public String breakdown() {
-    return Quantities.count(ok)
+    return Phrases.number(ok)
         + " ok, "
-        + (refused == 0 ? "" : Quantities.count(refused) + " refused, ")
-        + Quantities.count(fail)
+        + (refused == 0 ? "" : Phrases.number(refused) + " refused, ")
+        + Phrases.number(fail)
         + " fail, "
-        + Quantities.count(info)
+        + Phrases.number(info)
         + " unknown";
   }
 

@@ -54,7 +54,7 @@ public final class Quantities {
       value /= 1_000;
       unit++;
     }
-    return count(value) + units[unit];
+    return Phrases.number(value) + units[unit];
   }
 
   /** Formats a date and time in UTC, to the second: {@code 2026-12-17 19:58:15 UTC}. */
@@ -109,16 +109,6 @@ public final class Quantities {
 
   public static String perSecond(double rate) {
     return String.format(Locale.ROOT, rate < 10 ? "%,.1f/s" : "%,.0f/s", rate);
-  }
-
-  /** Formats a count, with commas between thousands. */
-  public static String count(long count) {
-    return Phrases.number(count);
-  }
-
-  /** Formats a count with its noun: {@code 1 fault}, {@code 12 faults}. */
-  public static String count(long count, String noun) {
-    return Phrases.count(count, noun);
   }
 
   /** Formats a size: {@code 812 B}, {@code 4.1 kB}, {@code 3.2 MB}. */

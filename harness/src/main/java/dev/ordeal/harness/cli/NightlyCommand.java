@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.nightly.MergedNight;
 import dev.ordeal.harness.nightly.NightFile;
 import dev.ordeal.harness.nightly.NightPlan;
@@ -216,7 +217,7 @@ final class NightlyCommand implements Callable<Integer> {
     }
 
     private static String work(NightPlan plan) {
-      String trials = Quantities.count(plan.trials().size(), "trial");
+      String trials = Phrases.count(plan.trials().size(), "trial");
       int searches = plan.file().searches().size();
       return searches == 0
           ? trials

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.experiment;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.pages.Badge;
 import dev.ordeal.harness.pages.ExperimentView;
 import dev.ordeal.harness.pages.Pages;
@@ -43,7 +44,7 @@ final class ExperimentPage {
           case UNKNOWN -> "unknown";
         };
     String details =
-        Quantities.count(result.repetitions().size(), "repetition")
+        Phrases.count(result.repetitions().size(), "repetition")
             + " · faults "
             + result.faults()
             + (result.control() == null ? "" : " · control group: " + result.control())

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.nightly;
 
-import dev.ordeal.report.Quantities;
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.Diagnosis;
@@ -285,7 +285,7 @@ public final class JunitXml {
   }
 
   private static Case ofLeftOut(OverlapRow row) {
-    String count = Quantities.count(row.leftOut(), "overlap");
+    String count = Phrases.count(row.leftOut(), "overlap");
     return new Case(
         row.request() + ": further overlaps", Optional.of("skipped"), "left out", count, "");
   }

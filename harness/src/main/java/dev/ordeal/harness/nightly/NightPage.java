@@ -86,18 +86,18 @@ final class NightPage {
       if (kind != TrialOutcome.Kind.INTERRUPTED || count > 0) {
         String name =
             kind == TrialOutcome.Kind.ERROR ? "Harness errors" : Phrases.capitalized(kind.word());
-        tiles.add(new Tile(name, Quantities.count(count), bad && count > 0));
+        tiles.add(new Tile(name, Phrases.number(count), bad && count > 0));
       }
     }
     long repeated =
         night.outcomes().stream().filter(each -> each.trial().regression().isPresent()).count();
-    tiles.add(new Tile("Repeated regressions", Quantities.count(repeated), false));
+    tiles.add(new Tile("Repeated regressions", Phrases.number(repeated), false));
     tiles.add(
         new Tile(
             "Performance regressions",
             night.comparedConfigurations().isEmpty()
                 ? Quantities.NONE
-                : Quantities.count(night.performanceRegressions().size()),
+                : Phrases.number(night.performanceRegressions().size()),
             !night.performanceRegressions().isEmpty()));
     return tiles;
   }
@@ -107,7 +107,7 @@ final class NightPage {
         "%d of %s had enough earlier runs to compare with (at least %d)."
             .formatted(
                 night.comparedConfigurations().size(),
-                Quantities.count(night.newConfigurations(), "configuration"),
+                Phrases.count(night.newConfigurations(), "configuration"),
                 night.plan().file().comparison().atLeast());
     return night.comparedConfigurations().isEmpty() ? compared : "None. " + compared;
   }
@@ -124,7 +124,7 @@ final class NightPage {
     return new NightView.ConfigurationRow(
         configuration.getKey(),
         figures.run() + " of " + figures.trials(),
-        Quantities.count(figures.valid()),
+        Phrases.number(figures.valid()),
         figures.throughput(),
         figures.recovery());
   }

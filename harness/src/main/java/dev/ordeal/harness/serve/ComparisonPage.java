@@ -1,5 +1,6 @@
 package dev.ordeal.harness.serve;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.pages.ComparisonView;
 import dev.ordeal.harness.pages.Pages;
 import dev.ordeal.report.Quantities;
@@ -36,7 +37,7 @@ final class ComparisonPage {
 
     String format(double value) {
       return switch (this) {
-        case COUNT -> Quantities.count(Math.round(value));
+        case COUNT -> Phrases.number(Math.round(value));
         case SHARE -> Quantities.percent(value);
         case PER_SECOND -> Quantities.perSecond(value);
         case SECONDS -> Quantities.seconds(OptionalDouble.of(value));

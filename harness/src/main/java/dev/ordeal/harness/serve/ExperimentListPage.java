@@ -1,5 +1,6 @@
 package dev.ordeal.harness.serve;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.experiment.ConditionResult;
 import dev.ordeal.harness.experiment.PastExperiment;
 import dev.ordeal.harness.pages.Badge;
@@ -40,6 +41,6 @@ final class ExperimentListPage {
         new Badge(
             experiment.outcome().map(ConditionResult.Outcome::word).orElse("no outcome"), tone),
         experiment.trouble().orElse(experiment.hypothesis()),
-        Quantities.count(experiment.repetitions()));
+        Phrases.number(experiment.repetitions()));
   }
 }

@@ -1,10 +1,10 @@
 package dev.ordeal.harness.serve;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.pages.Badge;
 import dev.ordeal.harness.pages.Choice;
 import dev.ordeal.harness.pages.Pages;
 import dev.ordeal.harness.pages.RunListView;
-import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,8 +47,8 @@ final class RunListPage {
   }
 
   private static String count(int matching, int all) {
-    String total = Quantities.count(all, "run");
-    return matching == all ? total : Quantities.count(matching) + " of " + total;
+    String total = Phrases.count(all, "run");
+    return matching == all ? total : Phrases.number(matching) + " of " + total;
   }
 
   private static List<Choice> choices(RunFilter filter, List<RunSummary> all) {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.serve;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.pages.Badge;
 import dev.ordeal.harness.pages.Choice;
 import dev.ordeal.harness.pages.Pages;
@@ -127,7 +128,7 @@ final class RunPage {
 
   private static List<Tile> tiles(RunSummary run, RunFigures figures) {
     return List.of(
-        new Tile("Operations", Quantities.count(figures.all().operations()), false),
+        new Tile("Operations", Phrases.number(figures.all().operations()), false),
         new Tile("Success rate", Quantities.percent(figures.all().okRate()), false),
         new Tile(
             "Success rate without faults",
@@ -174,7 +175,7 @@ final class RunPage {
     List<String> lines = new ArrayList<>();
     if (files.files().size() > FILES_MAX) {
       int more = files.files().size() - FILES_MAX;
-      lines.add("The ZIP contains " + Quantities.count(more, "more file") + ".");
+      lines.add("The ZIP contains " + Phrases.count(more, "more file") + ".");
     }
     for (Path file : files.leftOut().stream().limit(FILES_MAX).toList()) {
       lines.add(run.run().path().relativize(file) + " is not a regular file and is not shown.");

@@ -3,7 +3,6 @@ package dev.ordeal.report.page;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.FaultWindow;
-import dev.ordeal.report.Quantities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,12 +85,12 @@ record AffectedOperations(List<Row> rows, long leftOut) {
         .filter(row -> row.role().equals(role) && !row.faults().isEmpty())
         .forEach(row -> counts.merge(row.faults(), 1, Integer::sum));
     List<String> words = new ArrayList<>();
-    counts.forEach((faults, count) -> words.add(Quantities.count(count) + " " + faults));
+    counts.forEach((faults, count) -> words.add(Phrases.number(count) + " " + faults));
     if (words.isEmpty()) {
       return "";
     }
     String counted =
-        leftOut == 0 ? "" : " (in the first " + Quantities.count(rows.size()) + " operations)";
+        leftOut == 0 ? "" : " (in the first " + Phrases.number(rows.size()) + " operations)";
     return Phrases.capitalized(role) + counted + ": " + String.join(", ", words) + ".";
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.report.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +50,7 @@ record KeyTable(List<Row> rows) {
   }
 
   private static String count(JsonNode number) {
-    return number.isNumber() ? Quantities.count(number.asLong()) : Quantities.NONE;
+    return number.isNumber() ? Phrases.number(number.asLong()) : Quantities.NONE;
   }
 
   List<Row> shown() {
@@ -60,15 +61,13 @@ record KeyTable(List<Row> rows) {
     long invalid = rows.stream().filter(row -> row.rank() == 0).count();
     long valid = rows.stream().filter(row -> row.rank() == 2).count();
     if (valid == rows.size()) {
-      return valid == 1
-          ? "The key is valid."
-          : "All " + Quantities.count(valid) + " keys are valid.";
+      return valid == 1 ? "The key is valid." : "All " + Phrases.number(valid) + " keys are valid.";
     }
-    return Quantities.count(invalid)
+    return Phrases.number(invalid)
         + " invalid, "
-        + Quantities.count(rows.size() - invalid - valid)
+        + Phrases.number(rows.size() - invalid - valid)
         + " unknown, "
-        + Quantities.count(valid)
+        + Phrases.number(valid)
         + " valid.";
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.report.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.report.confirmed.Suspects;
@@ -57,7 +58,7 @@ final class MarkdownReport {
     paragraph(
         "**What was seen** by Ordeal on %s, %s. %s"
             .formatted(
-                Quantities.count(account.told().nodes().size(), "node"),
+                Phrases.count(account.told().nodes().size(), "node"),
                 account.place(),
                 plain(words)));
     account.diagnosis().map(Diagnosis::text).ifPresent(this::code);
@@ -73,7 +74,7 @@ final class MarkdownReport {
         story.rows().stream().filter(row -> row.kind() != Story.Kind.SUSPECT).toList();
     int from = Math.max(0, rows.size() - STEPS_MAX);
     if (from + story.earlier().size() > 0) {
-      paragraph(Quantities.count(from + story.earlier().size(), "earlier step") + " left out.");
+      paragraph(Phrases.count(from + story.earlier().size(), "earlier step") + " left out.");
     }
     for (int i = from; i < rows.size(); i++) {
       Story.Row row = rows.get(i);
@@ -95,7 +96,7 @@ final class MarkdownReport {
       paragraph("## Suspect lines");
       paragraph(
           "These lines best tell the failure from %s of nearly the same scenario."
-              .formatted(Quantities.count(suspects.passing(), "passing run")));
+              .formatted(Phrases.count(suspects.passing(), "passing run")));
       StringBuilder lines = new StringBuilder();
       int rank = 0;
       for (SuspectRanking.Suspect each : suspects.first()) {

@@ -1,9 +1,9 @@
 package dev.ordeal.report.page;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.report.FaultWindow;
-import dev.ordeal.report.Quantities;
 import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.log.LogLine;
 import dev.ordeal.report.log.ProcessMark;
@@ -332,8 +332,8 @@ final class StoryWriter {
     String outcome =
         stretch.succeeded == stretch.count
             ? "all"
-            : stretch.succeeded == 0 ? "none" : Quantities.count(stretch.succeeded);
-    String words = Quantities.count(stretch.count, "operation") + ", " + outcome + " successful";
+            : stretch.succeeded == 0 ? "none" : Phrases.number(stretch.succeeded);
+    String words = Phrases.count(stretch.count, "operation") + ", " + outcome + " successful";
     steps.add(
         new Step(
             stretch.begin, Kind.OPERATIONS, List.copyOf(stretch.nodes), words, "", () -> true));

@@ -1,6 +1,7 @@
 package dev.ordeal.report.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.Quantities;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,10 +68,10 @@ record VerdictHeader(
       return "";
     }
     if (json.path("operations").isNumber()) {
-      parts.add(Quantities.count(json.path("operations").asLong(), "operation"));
+      parts.add(Phrases.count(json.path("operations").asLong(), "operation"));
     }
     if (json.path("indeterminate").asLong() > 0) {
-      parts.add(Quantities.count(json.path("indeterminate").asLong()) + " with unknown outcome");
+      parts.add(Phrases.number(json.path("indeterminate").asLong()) + " with unknown outcome");
     }
     if (json.path("millis").isNumber()) {
       parts.add("checked in " + Quantities.duration(json.path("millis").asLong() * 1_000_000));

@@ -1,6 +1,6 @@
 package dev.ordeal.report.search;
 
-import dev.ordeal.report.Quantities;
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.search.CallRow.Attempt;
 import dev.ordeal.report.search.CallRow.State;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ public record CallTable(List<CallRow> rows) {
     long notMet = attempts(State.NOT_MET).count();
     return broken()
         + " broken"
-        + (requests == 0 ? "" : " in " + Quantities.count(requests, "request"))
+        + (requests == 0 ? "" : " in " + Phrases.count(requests, "request"))
         + ": "
         + (found.isEmpty() ? "no failure" : String.join(", ", found))
         + (leftOut == 0 ? "" : "; " + leftOut + " left out")
@@ -79,7 +79,7 @@ public record CallTable(List<CallRow> rows) {
 
   private void addCount(List<String> parts, State state, String noun) {
     if (findings(state) > 0) {
-      parts.add(Quantities.count(findings(state), noun));
+      parts.add(Phrases.count(findings(state), noun));
     }
   }
 

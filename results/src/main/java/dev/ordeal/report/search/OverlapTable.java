@@ -1,6 +1,6 @@
 package dev.ordeal.report.search;
 
-import dev.ordeal.report.Quantities;
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.search.CallRow.State;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,14 +49,14 @@ public record OverlapTable(List<OverlapRow> rows) {
     return "%s in %s: %s%s"
         .formatted(
             tried(),
-            Quantities.count(rows.stream().filter(row -> row.tried() > 0).count(), "request"),
+            Phrases.count(rows.stream().filter(row -> row.tried() > 0).count(), "request"),
             found.isEmpty() ? "no finding" : String.join(", ", found),
             leftOut == 0 ? "" : "; " + leftOut + " left out");
   }
 
   private void addCount(List<String> parts, State state, String noun) {
     if (!findings(state).isEmpty()) {
-      parts.add(Quantities.count(findings(state).size(), noun));
+      parts.add(Phrases.count(findings(state).size(), noun));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.ordeal.report.search;
 
-import dev.ordeal.report.Quantities;
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.search.RecoveryCell.State;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +119,7 @@ public record RecoveryTable(List<RecoveryCell> cells) {
             .formatted(
                 needed().size(),
                 tried,
-                Quantities.count(
+                Phrases.count(
                     took.multipliedBy(needed().size()).dividedBy(tried).toMinutes() + 1,
                     "minute")));
   }
@@ -173,7 +173,7 @@ public record RecoveryTable(List<RecoveryCell> cells) {
   Optional<String> suspected() {
     return Optional.of(count(State.SUSPECTED))
         .filter(count -> count > 0)
-        .map(count -> Quantities.count(count, "suspected cell"));
+        .map(count -> Phrases.count(count, "suspected cell"));
   }
 
   Optional<String> untried() {

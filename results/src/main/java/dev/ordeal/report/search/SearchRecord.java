@@ -3,8 +3,8 @@ package dev.ordeal.report.search;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.version.StoredFormat;
-import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.confirmed.RecordFile;
@@ -164,11 +164,11 @@ public record SearchRecord(
 
   /** Returns the same, with some words after the outcome. */
   public String title(String detail) {
-    String warned = Quantities.count(warnings.size(), "warning");
+    String warned = Phrases.count(warnings.size(), "warning");
     String outcome =
         switch (outcome()) {
           case FAILED ->
-              count(State.NEW) == 0 ? "back again" : Quantities.count(newBugs(), "new failure");
+              count(State.NEW) == 0 ? "back again" : Phrases.count(newBugs(), "new failure");
           case ERROR -> "harness error";
           case UNFINISHED -> "not finished";
           case UNKNOWN -> "unknown";
@@ -206,7 +206,7 @@ public record SearchRecord(
     parts.add(
         (states.isEmpty() ? suspected.isEmpty() ? "no failure" : "no confirmed failure" : states)
             + " in "
-            + Quantities.count(tried.trials(), "trial"));
+            + Phrases.count(tried.trials(), "trial"));
     if (tried.trials() > 0 && lacksVerdicts()) {
       parts.add("most had no verdict");
     }
@@ -216,7 +216,7 @@ public record SearchRecord(
       parts.add("no call was broken: " + whyNoCalls);
     }
     if (ended && whyNoCalls.isEmpty() && !untried.isEmpty()) {
-      parts.add("a pass needs " + Quantities.count(untried.size(), "more trial") + " of writes");
+      parts.add("a pass needs " + Phrases.count(untried.size(), "more trial") + " of writes");
     }
     parts.addAll(errors);
     if (!failedStart.isEmpty()) {

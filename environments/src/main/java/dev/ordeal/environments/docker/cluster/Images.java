@@ -9,6 +9,7 @@ import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.LaunchProgress;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.history.text.Resources;
+import dev.ordeal.history.text.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -129,7 +130,7 @@ public final class Images {
   }
 
   private String present(String tag, Map<String, byte[]> files) throws EnvironmentException {
-    String reference = tag + "-" + ContentHash.of(files).substring(0, HASH_DIGITS);
+    String reference = tag + "-" + Sha256.hex(files).substring(0, HASH_DIGITS);
     try {
       client.inspectImageCmd(reference).exec();
     } catch (NotFoundException absent) {

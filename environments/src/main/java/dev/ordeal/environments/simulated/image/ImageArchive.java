@@ -88,7 +88,7 @@ record ImageArchive(ArchiveFiles files) {
       throws IOException {
     JsonNode read = json(config);
     return new SavedImage(
-        Digests.of(bytes(config)),
+        Sha256.prefixed(bytes(config)),
         names.stream().map(ImageName::normal).toList(),
         read.path("os").asText() + "/" + read.path("architecture").asText(),
         config,
@@ -99,7 +99,8 @@ record ImageArchive(ArchiveFiles files) {
   byte[] unpack(SavedImage image, LayerUnpacker unpacker) throws IOException {
     byte[] config = bytes(image.config());
     List<String> digests = ImageConfig.texts(json(image.config()).at("/rootfs/diff_ids"));
-    if (!Digests.of(config).equals(image.digest()) || digests.size() != image.layers().size()) {
+    if (!Sha256.prefixed(config).equals(image.digest())
+        || digests.size() != image.layers().size()) {
       throw ImageRefusal.damaged("the manifest does not match the configuration");
     }
     for (String layer : image.layers()) {
@@ -142,7 +143,7 @@ record ImageArchive(ArchiveFiles files) {
   private static void verify(InputStream rest, MessageDigest digest, String expected)
       throws IOException {
     rest.transferTo(OutputStream.nullOutputStream());
-    if (!Digests.finish(digest).equals(expected)) {
+    if (!Sha256.prefixed(digest).equals(expected)) {
       throw ImageRefusal.damaged("a layer does not have its digest " + expected);
     }
   }
@@ -160,7 +161,7 @@ record ImageArchive(ArchiveFiles files) {
     try (InputStream in = open(name)) {
       byte[] content = in.readNBytes(JSON_BYTES_MAX);
       Matcher named = DIGITS.matcher(name);
-      if (named.find() && !Digests.of(content).endsWith(named.group())) {
+      if (named.find() && !Sha256.prefixed(content).endsWith(named.group())) {
         throw ImageRefusal.damaged(name + " does not have its digest");
       }
       return content;

@@ -6,6 +6,7 @@ import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.environments.simulated.worker.WorkerEngine;
 import dev.ordeal.environments.simulated.worker.WorkerHost;
+import dev.ordeal.history.text.Sha256;
 import dev.ordeal.targetapi.installed.UserCache;
 import dev.ordeal.targetapi.log.Log;
 import dev.ordeal.targetapi.shell.Shell;
@@ -164,11 +165,11 @@ public final class ImageCache {
   }
 
   private Path entry(String digest) {
-    return folder.resolve(FORMAT + Digests.digits(digest));
+    return folder.resolve(FORMAT + Sha256.digits(digest));
   }
 
   private Path listing(ImageSource source) {
-    return Path.of(entry(Digests.of(source.stamp().getBytes(UTF_8))) + ".json");
+    return Path.of(entry(Sha256.prefixed(source.stamp().getBytes(UTF_8))) + ".json");
   }
 
   private synchronized void beginUse() throws EnvironmentException {

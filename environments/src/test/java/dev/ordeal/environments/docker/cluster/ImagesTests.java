@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.history.text.Sha256;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -38,6 +39,6 @@ class ImagesTests {
   }
 
   private static String hash(Image image) throws EnvironmentException {
-    return ContentHash.of(Images.read(image));
+    return Sha256.hex(Images.read(image));
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.linux.ImageFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -134,7 +135,7 @@ class ImageCacheTests {
       Files.write(folder.resolve("app").resolve(file.getKey()), file.getValue());
     }
     byte[] packed = layout.bytes();
-    String indexId = Digests.of(packed);
+    String indexId = Sha256.prefixed(packed);
     CachedImage ofEngine = cache().load("app", indexId, () -> new ByteArrayInputStream(packed));
 
     for (Path form :

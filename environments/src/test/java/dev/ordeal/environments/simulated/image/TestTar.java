@@ -3,6 +3,7 @@ package dev.ordeal.environments.simulated.image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.history.text.Json;
+import dev.ordeal.history.text.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -81,7 +82,7 @@ public final class TestTar {
       files.add(file);
     }
     byte[] config = config(architecture, layers);
-    String file = Digests.digits(Digests.of(config)) + ".json";
+    String file = Sha256.digits(Sha256.prefixed(config)) + ".json";
     return archive
         .file(file, config)
         .file(
@@ -114,8 +115,8 @@ public final class TestTar {
   }
 
   private static Map<String, Object> blob(Map<String, byte[]> files, byte[] content) {
-    files.put("blobs/sha256/" + Digests.digits(Digests.of(content)), content);
-    return new TreeMap<>(Map.of("digest", Digests.of(content)));
+    files.put("blobs/sha256/" + Sha256.digits(Sha256.prefixed(content)), content);
+    return new TreeMap<>(Map.of("digest", Sha256.prefixed(content)));
   }
 
   private static byte[] config(String architecture, byte[]... layers) throws IOException {
@@ -123,7 +124,8 @@ public final class TestTar {
     {"os": "linux", "architecture": "%s", "config": {"Cmd": ["serve"]}, "rootfs": {"diff_ids": %s}}
     """
         .formatted(
-            architecture, Json.JSON.writeValueAsString(Stream.of(layers).map(Digests::of).toList()))
+            architecture,
+            Json.JSON.writeValueAsString(Stream.of(layers).map(Sha256::prefixed).toList()))
         .getBytes(UTF_8);
   }
 
