@@ -1,7 +1,7 @@
 @import dev.ordeal.check.explain.Phrases
 @import dev.ordeal.report.page.AffectedOperations
 @import dev.ordeal.report.page.ReportData
-@import static dev.ordeal.report.Quantities.count
+@import static dev.ordeal.check.explain.Phrases.count
 @param ReportData report
 !{var affected = AffectedOperations.of(report);}
 @if(affected != null)

@@ -3,6 +3,7 @@
 @import dev.ordeal.report.page.ReportData
 @import java.util.LinkedHashMap
 @import static dev.ordeal.report.Quantities.*
+@import static dev.ordeal.check.explain.Phrases.number
 @param ReportData report
 @if(report.availability() != null)
     !{var availability = report.availability();}
@@ -20,7 +21,7 @@
         <td class="n" data-label="Success rate">${percent(counts.okRate())}</td>
         <td class="n" data-label="Answered">${percent(counts.answeredRate())}</td>
         <td class="n" data-label="Throughput">${perSecond(counts.okPerSecond())}</td>
-        <td class="n" data-label="Operations">${count(counts.operations())}</td>
+        <td class="n" data-label="Operations">${number(counts.operations())}</td>
         <td class="n" data-label="Duration">${duration(counts.nanos())}</td>
         </tr>
     @endfor

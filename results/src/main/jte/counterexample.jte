@@ -1,6 +1,7 @@
 @import dev.ordeal.report.page.CounterexampleView
 @import dev.ordeal.report.page.ReportData
 @import static dev.ordeal.report.Quantities.*
+@import static dev.ordeal.check.explain.Phrases.count
 @param ReportData report
 !{var example = CounterexampleView.of(report);}
 @if(example != null)

@@ -1,7 +1,7 @@
 @import dev.ordeal.check.explain.Phrases
 @import dev.ordeal.report.page.Account
 @import dev.ordeal.report.page.NodeEvidence
-@import static dev.ordeal.report.Quantities.count
+@import static dev.ordeal.check.explain.Phrases.count
 @param Account account
 @if(account.story().isPresent() && account.trial().run() != null)
     !{var nodes = NodeEvidence.of(account.trial().run());}

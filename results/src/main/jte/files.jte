@@ -1,7 +1,7 @@
 @import dev.ordeal.check.explain.Phrases
 @import dev.ordeal.report.page.FileLinks
 @import dev.ordeal.report.page.ReportData
-@import static dev.ordeal.report.Quantities.count
+@import static dev.ordeal.check.explain.Phrases.count
 @param ReportData report
 @if(report.run() != null)
 !{var links = FileLinks.of(report.run(), report.names());}

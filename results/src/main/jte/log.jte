@@ -1,7 +1,7 @@
 @import dev.ordeal.check.explain.Phrases
 @import dev.ordeal.report.page.Account
 @import dev.ordeal.report.page.VerdictHeader
-@import static dev.ordeal.report.Quantities.count
+@import static dev.ordeal.check.explain.Phrases.count
 @param Account account
 @if(!account.log().nodes().isEmpty())
     !{var packed = account.log().packed();}

@@ -1,6 +1,6 @@
 @import dev.ordeal.check.explain.Phrases
 @import dev.ordeal.report.page.Account
-@import static dev.ordeal.report.Quantities.count
+@import static dev.ordeal.check.explain.Phrases.count
 @param Account account
 @if(account.story().isPresent())
     !{var story = account.story().get();}

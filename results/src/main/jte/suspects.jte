@@ -1,7 +1,7 @@
 @import dev.ordeal.check.explain.Phrases
 @import dev.ordeal.report.confirmed.Suspects
 @import dev.ordeal.report.page.Account
-@import static dev.ordeal.report.Quantities.count
+@import static dev.ordeal.check.explain.Phrases.count
 @param Account account
 @if(account.suspects().isPresent())
     !{var suspects = account.suspects().get();}

@@ -4,6 +4,8 @@
 @import dev.ordeal.report.page.ScriptData
 @import dev.ordeal.report.page.TimelineData
 @import static dev.ordeal.report.Quantities.*
+@import static dev.ordeal.check.explain.Phrases.count
+@import static dev.ordeal.check.explain.Phrases.number
 @param ReportData report
 !{var impact = StackFailure.of(report).impact();}
 @if(impact.isPresent())
@@ -40,7 +42,7 @@
     <canvas id="operations" class="lane" role="img" aria-label="Operations of each client"></canvas>
     <p id="operation-words" aria-live="polite">Point at an operation for its details. Drag to move, use Ctrl and the wheel to zoom. Zoomed out, the coloured part is the share of failed or unknown operations.</p>
     @if(report.operations().leftOut() > 0)
-        <p class="note">The page has room for the first ${count(report.operations().operations(), "operation")}. ${count(report.operations().leftOut())} more are in history.jsonl.</p>
+        <p class="note">The page has room for the first ${count(report.operations().operations(), "operation")}. ${number(report.operations().leftOut())} more are in history.jsonl.</p>
     @endif
     <h3>Operations per second</h3>
     <div id="rate" class="plot"></div>
