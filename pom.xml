@@ -80,7 +80,7 @@
     <h2.version>2.6.260</h2.version>
     <!-- The CP subsystem needs a licence since 5.5; 5.4 is untested -->
     <hazelcast.version>5.3.8</hazelcast.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.0</jackson.version>
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
     <jte.version>3.2.5</jte.version>
@@ -225,7 +225,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>
@@ -622,7 +622,6 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>${maven-compiler-plugin.version}</version>
         <configuration>
-          <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial</arg>

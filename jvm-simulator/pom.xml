@@ -15,8 +15,7 @@
   <properties>
     <!-- The tests here only compute, so two JVMs take half the time. -->
     <forkCount>2</forkCount>
-    <!-- The names of local variables would take the library above 10 MB. Stack traces keep their lines. -->
-    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+    <maven.compiler.debuglevel>${library.debuglevel}</maven.compiler.debuglevel>
   </properties>
 
   <dependencies>

@@ -12,6 +12,10 @@
   <name>Ordeal :: nemesis</name>
   <description>What goes wrong and when: faults, schedules, and the surface of a cluster that they act on.</description>
 
+  <properties>
+    <maven.compiler.debuglevel>${library.debuglevel}</maven.compiler.debuglevel>
+  </properties>
+
   <dependencies>
 
   </dependencies>

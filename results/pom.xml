@@ -16,13 +16,12 @@
     <pages.package>dev.ordeal.report.page</pages.package>
     <!-- The tests here only compute, so two JVMs take half the time. -->
     <forkCount>2</forkCount>
-    <!-- The names of local variables would take the library above 10 MB. Stack traces keep their lines. -->
-    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+    <maven.compiler.debuglevel>${library.debuglevel}</maven.compiler.debuglevel>
   </properties>
 
   <dependencies>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>

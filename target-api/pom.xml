@@ -35,7 +35,7 @@
       <artifactId>jvm-simulator</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <!-- A library is optional if a project may lack it, so that Ordeal changes no version there. The harness brings it. -->

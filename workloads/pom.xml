@@ -12,6 +12,10 @@
   <name>Ordeal :: workloads</name>
   <description>What clients do: generators, clients, workloads.</description>
 
+  <properties>
+    <maven.compiler.debuglevel>${library.debuglevel}</maven.compiler.debuglevel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>

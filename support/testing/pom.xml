@@ -28,7 +28,7 @@
     </dependency>
     <!-- For the browser; the modules that have pages have it. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <scope>provided</scope>
     </dependency>

@@ -7,9 +7,9 @@
     <tbody>
     @for(var part : parts)
         <tr>
-        <th scope="row">${part.path("checker").asText("invariants")}</th>
-        <td data-label="Verdict">@template.badge(verdict = part.path("verdict").asText("unknown"))</td>
-        <td data-label="Reason">${part.path("reason").asText("")}</td>
+        <th scope="row">${part.path("checker").asString("invariants")}</th>
+        <td data-label="Verdict">@template.badge(verdict = part.path("verdict").asString("unknown"))</td>
+        <td data-label="Reason">${part.path("reason").asString("")}</td>
         </tr>
     @endfor
     </tbody>

@@ -126,7 +126,7 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
           return this;
         };
     // Pages would take nearly half of the time, so only the first stacks of each trait get theirs.
-    RealSearch.Pages pages =
+    PageKeeper.Pages pages =
         stack.seed() < MadeUpStack.Trait.values().length ? SearchPage::write : page -> {};
     return new RealSearch(plan, this, () -> time.now() > LONGEST.toNanos(), here, pages).run();
   }

@@ -3,7 +3,6 @@ package org.example.races;
 import static dev.ordeal.harness.target.Server.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import dev.ordeal.harness.junit.SimulationTest;
 import dev.ordeal.harness.world.World;
 import java.io.File;
@@ -13,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import tools.jackson.core.util.ByteArrayBuilder;
 
 /** Races that need a server, a library or time, and programs that only look racy. */
 public class SeatExamples {

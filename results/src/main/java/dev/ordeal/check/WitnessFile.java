@@ -1,13 +1,15 @@
 package dev.ordeal.check;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes the proof of a verdict to a file, so that an independent program can check it against the
@@ -44,8 +46,10 @@ public final class WitnessFile {
    */
   public static void write(Writer out, String sha256, Object initial, Verdict.Valid verdict)
       throws IOException {
-    try (JsonGenerator json = new JsonFactory().createGenerator(out)) {
+    try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), out)) {
       new WitnessFile(json, sha256, initial).valid(verdict);
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
   }
 
@@ -74,8 +78,10 @@ public final class WitnessFile {
       Verdict.Invalid verdict,
       MinimalCounterexample core)
       throws IOException {
-    try (JsonGenerator json = new JsonFactory().createGenerator(out)) {
+    try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), out)) {
       new WitnessFile(json, sha256, initial).invalid(verdict, core);
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
   }
 
@@ -83,35 +89,35 @@ public final class WitnessFile {
   public static void write(Writer out, String sha256, CheckerProof proof) throws IOException {
     Map<String, Object> fields = new LinkedHashMap<>(proof.witness());
     fields.put("historySha256", sha256);
-    Json.JSON.writeValue(out, fields);
+    out.write(Json.compact(fields));
   }
 
   private void begin(Verdict verdict) throws IOException {
     json.writeStartObject();
-    json.writeStringField("format", FORMAT);
-    json.writeStringField("historySha256", sha256);
-    json.writeStringField("verdict", verdict.status().word());
-    json.writeStringField("model", verdict.findings().model());
-    json.writeStringField("failedCas", verdict.findings().failedCas().word());
+    json.writeStringProperty("format", FORMAT);
+    json.writeStringProperty("historySha256", sha256);
+    json.writeStringProperty("verdict", verdict.status().word());
+    json.writeStringProperty("model", verdict.findings().model());
+    json.writeStringProperty("failedCas", verdict.findings().failedCas().word());
     if (initial != null) {
-      json.writeFieldName("initial");
+      json.writeName("initial");
       json.writeRawValue(Json.JSON.writeValueAsString(initial));
     }
   }
 
   private void valid(Verdict.Valid verdict) throws IOException {
     begin(verdict);
-    json.writeArrayFieldStart("keys");
+    json.writeArrayPropertyStart("keys");
     for (Witness witness : verdict.witnesses()) {
       json.writeRaw('\n');
       json.writeStartObject();
-      json.writeStringField("key", witness.key());
-      json.writeArrayFieldStart("order");
+      json.writeStringProperty("key", witness.key());
+      json.writeArrayPropertyStart("order");
       for (Call call : witness.order()) {
         json.writeNumber(call.callIndex());
       }
       json.writeEndArray();
-      json.writeArrayFieldStart("points");
+      json.writeArrayPropertyStart("points");
       long point = -1;
       for (Call call : witness.order()) {
         // The earliest point after the one before it.
@@ -127,14 +133,14 @@ public final class WitnessFile {
 
   private void invalid(Verdict.Invalid verdict, MinimalCounterexample core) throws IOException {
     begin(verdict);
-    json.writeStringField("key", core.key());
-    json.writeArrayFieldStart("known");
+    json.writeStringProperty("key", core.key());
+    json.writeArrayPropertyStart("known");
     for (Call call : core.known()) {
       json.writeNumber(call.callIndex());
     }
     json.writeEndArray();
-    json.writeBooleanField("minimal", core.minimal());
-    json.writeStringField("words", verdict.counterexample().words());
+    json.writeBooleanProperty("minimal", core.minimal());
+    json.writeStringProperty("words", verdict.counterexample().words());
     end();
   }
 

@@ -1,14 +1,5 @@
 package dev.ordeal.history;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.history.text.Limits;
@@ -18,6 +9,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.core.util.JsonParserDelegate;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads records that are JSON objects in any layout: one after the other, in a list, or in the only
@@ -46,7 +47,7 @@ final class JsonRecords implements Records {
 
   JsonRecords(TextFile text, ReadingNotes notes) throws IOException {
     this.text = text;
-    this.json = new CountingParser(OBJECT.createParser(new RootCommas(text)));
+    this.json = new CountingParser(Json.checked(() -> OBJECT.createParser(new RootCommas(text))));
     this.notes = notes;
   }
 
@@ -58,14 +59,16 @@ final class JsonRecords implements Records {
       Map<String, Object> record = record();
       count++;
       return record;
-    } catch (JsonEOFException e) {
+    } catch (UnexpectedEndOfInputException e) {
       if (count == 0) {
         throw malformed(e);
       }
       notes.dropLastLine(
           line, "the file ends within a record or list; it is read as far as it goes");
       return null;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
       throw malformed(e);
     }
   }
@@ -94,7 +97,7 @@ final class JsonRecords implements Records {
     }
     if (token != JsonToken.START_OBJECT) {
       throw new IllegalArgumentException(
-          "there is " + json.getText() + " where a JSON object must be that records an event");
+          "there is " + json.getString() + " where a JSON object must be that records an event");
     }
     if (!mayWrap) {
       return OBJECT.readValue(json);
@@ -111,7 +114,7 @@ final class JsonRecords implements Records {
    * @return the first record of that list, or null at the end of the object
    */
   private Map<String, Object> fieldsUpToRecords(Map<String, Object> fields) throws IOException {
-    for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+    for (String name = json.nextName(); name != null; name = json.nextName()) {
       if (json.nextToken() != JsonToken.START_ARRAY) {
         fields.put(name, VALUE.readValue(json));
         continue;
@@ -140,7 +143,7 @@ final class JsonRecords implements Records {
     return fields.mayBeEvent() && (fields.has(RecordFields.F) || fields.has("input"));
   }
 
-  private IllegalArgumentException malformed(JsonProcessingException e) {
+  private IllegalArgumentException malformed(JacksonException e) {
     line = e.getLocation() == null ? line : Math.max(1, e.getLocation().getLineNr());
     int column = e.getLocation() == null ? 1 : e.getLocation().getColumnNr();
     return new IllegalArgumentException(
@@ -163,7 +166,7 @@ final class JsonRecords implements Records {
     }
 
     @Override
-    public JsonToken nextToken() throws IOException {
+    public JsonToken nextToken() {
       JsonToken token = delegate.nextToken();
       if (token != null && token.isStructStart() && ++opened > Limits.JSON_COLLECTIONS) {
         throw new Limits.Exceeded(Limits.TOO_MANY_COLLECTIONS);
@@ -172,8 +175,8 @@ final class JsonRecords implements Records {
     }
 
     @Override
-    public String nextFieldName() throws IOException {
-      return delegate.nextFieldName();
+    public String nextName() {
+      return delegate.nextName();
     }
   }
 }

@@ -1,11 +1,11 @@
 package dev.ordeal.history;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Brings the values of operations into one canonical, immutable form, so that equal means equal.
@@ -83,7 +83,7 @@ public final class JsonValue {
       case Map<?, ?> map -> {
         json.writeStartObject();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-          json.writeFieldName(String.valueOf(entry.getKey()));
+          json.writeName(String.valueOf(entry.getKey()));
           write(json, entry.getValue());
         }
         json.writeEndObject();

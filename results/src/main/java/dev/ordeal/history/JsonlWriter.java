@@ -1,15 +1,16 @@
 package dev.ordeal.history;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Objects;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Writes events as lines of JSON, each in one write of its own. */
 final class JsonlWriter implements HistoryWriter {
-  private static final JsonFactory JSON = new JsonFactory();
+  private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().build();
 
   private final OutputStream out;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream(256);
@@ -39,27 +40,27 @@ final class JsonlWriter implements HistoryWriter {
   }
 
   private void encode(Event event) throws IOException {
-    try (JsonGenerator json = JSON.createGenerator(line)) {
+    try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), line)) {
       json.writeStartObject();
-      json.writeNumberField("index", event.index());
-      json.writeNumberField("time", event.time());
+      json.writeNumberProperty("index", event.index());
+      json.writeNumberProperty("time", event.time());
       if (event.isNemesis()) {
-        json.writeStringField("process", JsonlParser.NEMESIS);
+        json.writeStringProperty("process", JsonlParser.NEMESIS);
       } else {
-        json.writeNumberField("process", event.process());
+        json.writeNumberProperty("process", event.process());
       }
-      json.writeStringField("type", event.type().word());
-      json.writeStringField("f", event.operation().f());
+      json.writeStringProperty("type", event.type().word());
+      json.writeStringProperty("f", event.operation().f());
       if (event.operation().key() != null) {
-        json.writeStringField("key", event.operation().key());
+        json.writeStringProperty("key", event.operation().key());
       }
-      json.writeFieldName("value");
+      json.writeName("value");
       JsonValue.write(json, event.operation().value());
       if (event.node() != null) {
-        json.writeStringField("node", event.node());
+        json.writeStringProperty("node", event.node());
       }
       if (event.error() != null) {
-        json.writeStringField("error", event.error());
+        json.writeStringProperty("error", event.error());
       }
       json.writeEndObject();
     }

@@ -1,7 +1,7 @@
 package dev.ordeal.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.OptionalDouble;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Converts figures to JSON, which has no infinity: an infinite time is {@code "never"}, and a
@@ -23,9 +23,9 @@ public final class JsonFigure {
   /** Reads the output of {@link #of}; anything else is a missing figure. */
   public static OptionalDouble read(JsonNode json) {
     if (json.isNumber()) {
-      return OptionalDouble.of(json.asDouble());
+      return OptionalDouble.of(json.asDouble(0));
     }
-    return json.asText().equals(NEVER)
+    return json.asString("").equals(NEVER)
         ? OptionalDouble.of(Double.POSITIVE_INFINITY)
         : OptionalDouble.empty();
   }

@@ -2,9 +2,6 @@ package dev.ordeal.report;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
 import java.io.IOException;
@@ -14,6 +11,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Reads the small JSON files of runs, which may be damaged or replaced. */
 final class JsonFiles {
@@ -31,7 +31,7 @@ final class JsonFiles {
    */
   static JsonNode read(Path file, List<String> problems) throws LaterVersionException {
     JsonNode json = object(file, problems);
-    StoredFormat.RUN.check(file.getFileName().toString(), json.path("version").asText());
+    StoredFormat.RUN.check(file.getFileName().toString(), json.path("version").asString(""));
     return json;
   }
 
@@ -41,12 +41,12 @@ final class JsonFiles {
         problems.add(file.getFileName() + " is too large.");
         return MissingNode.getInstance();
       }
-      JsonNode json = JSON.readTree(in);
+      JsonNode json = JSON.readTree(in.readAllBytes());
       if (json.isObject()) {
         return json;
       }
       problems.add(file.getFileName() + " is not a JSON object.");
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       problems.add(file.getFileName() + " is not valid JSON: " + e.getOriginalMessage());
     } catch (NoSuchFileException e) {
       problems.add(file.getFileName() + " does not exist.");

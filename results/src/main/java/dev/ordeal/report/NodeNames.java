@@ -1,6 +1,5 @@
 package dev.ordeal.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The names that messages and pages give the nodes of a Compose file, such as {@code worker} for
@@ -32,7 +32,7 @@ public record NodeNames(Map<String, String> byNode) {
     trial
         .path(FIELD)
         .properties()
-        .forEach(each -> names.put(each.getKey(), each.getValue().asText()));
+        .forEach(each -> names.put(each.getKey(), each.getValue().asString("")));
     return new NodeNames(names);
   }
 

@@ -1,6 +1,5 @@
 package dev.ordeal.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.history.version.LaterVersionException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The settings in {@code trial.json} as pages show them.
@@ -90,12 +90,12 @@ public record RunConfiguration(Map<String, String> facts, String command, List<S
     if (isOfStack(trial)) {
       facts.keySet().removeIf(label -> OF_CLIENTS.contains(label) || label.startsWith("Node"));
     }
-    return new RunConfiguration(facts, trial.path("command").asText(""), List.of());
+    return new RunConfiguration(facts, trial.path("command").asString(""), List.of());
   }
 
   /** Returns whether a {@code trial.json} is of a stack that its ordinary tests judge. */
   public static boolean isOfStack(JsonNode trial) {
-    return trial.path("target").asText("").equals("test-commands")
+    return trial.path("target").asString("").equals("test-commands")
         && trial.path("targetSettings").has("tests");
   }
 
@@ -106,11 +106,11 @@ public record RunConfiguration(Map<String, String> facts, String command, List<S
           .forEach(field -> flatten(name + "." + field.getKey(), field.getValue(), facts));
     } else if (name.endsWith(NANOS) && value.isIntegralNumber()) {
       String shorter = name.substring(0, name.length() - NANOS.length());
-      facts.put(label(shorter), Quantities.exactDuration(value.asLong()));
+      facts.put(label(shorter), Quantities.exactDuration(value.asLong(0)));
     } else if (name.equals("rate") && value.isNumber()) {
       facts.put(
           label(name),
-          value.asDouble() == 0 ? "unlimited" : Quantities.perSecond(value.asDouble()));
+          value.asDouble(0) == 0 ? "unlimited" : Quantities.perSecond(value.asDouble(0)));
     } else if (!value.isNull() && !words(value).isEmpty()) {
       facts.put(label(name), words(value));
     }
@@ -138,6 +138,6 @@ public record RunConfiguration(Map<String, String> facts, String command, List<S
       value.forEach(element -> parts.add(words(element)));
       return String.join(", ", parts);
     }
-    return value.isValueNode() ? value.asText() : value.toString();
+    return value.isValueNode() ? value.asString("") : value.toString();
   }
 }

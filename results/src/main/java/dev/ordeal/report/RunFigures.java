@@ -1,11 +1,11 @@
 package dev.ordeal.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.StoredFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalDouble;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The availability figures of a run. They are kept in {@code figures.json}, so that a list of runs
@@ -74,8 +74,8 @@ public record RunFigures(
         counts(json.path("all")),
         counts(json.path("outsideFaults")),
         counts(json.path("underFaults")),
-        json.path("faults").asInt(),
-        json.path("faultsNotObserved").asInt(),
+        json.path("faults").asInt(0),
+        json.path("faultsNotObserved").asInt(0),
         JsonFigure.read(json.path("recoverySeconds")),
         JsonFigure.read(json.path("latencyMedianSeconds")),
         JsonFigure.read(json.path("latency99Seconds")));
@@ -94,11 +94,11 @@ public record RunFigures(
   }
 
   private static OperationCounts counts(JsonNode json) {
-    long ok = json.path("ok").asLong();
-    long refused = json.path("casMismatch").asLong();
-    long fail = json.path("fail").asLong();
-    long info = json.path("info").asLong();
-    long nanos = json.path("nanos").asLong();
+    long ok = json.path("ok").asLong(0);
+    long refused = json.path("casMismatch").asLong(0);
+    long fail = json.path("fail").asLong(0);
+    long info = json.path("info").asLong(0);
+    long nanos = json.path("nanos").asLong(0);
     // The files of earlier releases have only the counts.
     return json.has("okRate")
         ? new OperationCounts(

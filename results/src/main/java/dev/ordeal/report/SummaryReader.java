@@ -2,12 +2,6 @@ package dev.ordeal.report;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.history.version.LaterVersionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the {@link RunSummary} of a run from its small files. */
 final class SummaryReader {
@@ -58,14 +58,14 @@ final class SummaryReader {
     return new RunSummary(
         run,
         state,
-        verdict.path("reason").asText(""),
+        verdict.path("reason").asString(""),
         target(trial),
-        trial.path("environment").asText(""),
-        trial.path("workload").path("name").asText(""),
-        trial.path("nemesis").asText(""),
-        trial.path("seed").asText(""),
+        trial.path("environment").asString(""),
+        trial.path("workload").path("name").asString(""),
+        trial.path("nemesis").asString(""),
+        trial.path("seed").asString(""),
         verdict.path("millis").isNumber()
-            ? OptionalLong.of(verdict.path("millis").asLong())
+            ? OptionalLong.of(verdict.path("millis").asLong(0))
             : OptionalLong.empty(),
         figures(),
         lastWritten(run),
@@ -81,7 +81,7 @@ final class SummaryReader {
           ? RunState.DAMAGED
           : RunState.NO_VERDICT;
     }
-    return switch (verdict.path("verdict").asText("")) {
+    return switch (verdict.path("verdict").asString("")) {
       case "valid" -> RunState.VALID;
       case "invalid" -> RunState.INVALID;
       case "unknown" -> RunState.UNKNOWN;
@@ -94,8 +94,8 @@ final class SummaryReader {
 
   private static String target(JsonNode trial) {
     JsonNode plant = trial.path("targetSettings").path("plant");
-    String name = trial.path("target").asText("");
-    return plant.isMissingNode() || plant.isNull() ? name : name + "+" + plant.asText();
+    String name = trial.path("target").asString("");
+    return plant.isMissingNode() || plant.isNull() ? name : name + "+" + plant.asString("");
   }
 
   private Optional<RunFigures> figures() throws LaterVersionException {
@@ -138,7 +138,7 @@ final class SummaryReader {
         problems.add("verdict.json is not a JSON object.");
         return MissingNode.getInstance();
       }
-      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
         String name = parser.currentName();
         if (parser.nextToken().isStructStart()) {
           parser.skipChildren();
@@ -147,7 +147,7 @@ final class SummaryReader {
         }
       }
       return fields;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       problems.add("verdict.json is not valid JSON: " + e.getOriginalMessage());
     } catch (IOException e) {
       problems.add(DiskFailure.of("read", file.getFileName(), e).getMessage() + ".");

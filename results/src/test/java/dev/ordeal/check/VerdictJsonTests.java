@@ -2,7 +2,6 @@ package dev.ordeal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.history.History;
 import dev.ordeal.model.CasRegister;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares verdict.json with its golden file. */
 class VerdictJsonTests {
@@ -45,13 +45,13 @@ class VerdictJsonTests {
     var json =
         new ObjectMapper().readTree(VerdictJson.of(judge(new Story().write(1, 3).history())));
 
-    assertThat(json.get("verdict").asText()).isEqualTo("valid");
-    assertThat(json.get("reason").asText()).isEqualTo("Linearizable: 1 operation on 1 key.");
-    assertThat(json.get("checker").asText()).isEqualTo("linearizability");
-    assertThat(json.get("model").asText()).isEqualTo("cas-register");
-    assertThat(json.get("engine").asText()).isEqualTo("monitor");
-    assertThat(json.get("failedCas").asText()).isEqualTo("ignore");
-    assertThat(json.get("keys").get(0).get("verdict").asText()).isEqualTo("valid");
+    assertThat(json.get("verdict").asString("")).isEqualTo("valid");
+    assertThat(json.get("reason").asString("")).isEqualTo("Linearizable: 1 operation on 1 key.");
+    assertThat(json.get("checker").asString("")).isEqualTo("linearizability");
+    assertThat(json.get("model").asString("")).isEqualTo("cas-register");
+    assertThat(json.get("engine").asString("")).isEqualTo("monitor");
+    assertThat(json.get("failedCas").asString("")).isEqualTo("ignore");
+    assertThat(json.get("keys").get(0).get("verdict").asString("")).isEqualTo("valid");
     assertThat(json.has("counterexample")).isFalse();
   }
 
@@ -67,7 +67,7 @@ class VerdictJsonTests {
             .readTree(
                 VerdictJson.of(both.check(new Story().write(1, 3).history(), Budget.DEFAULT)));
 
-    assertThat(json.get("checker").asText()).isEqualTo("linearizability+linearizability");
+    assertThat(json.get("checker").asString("")).isEqualTo("linearizability+linearizability");
     assertThat(json.has("model")).isFalse();
     assertThat(json.get("parts")).hasSize(2);
   }

@@ -2,7 +2,6 @@ package dev.ordeal.runner;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.environments.simulated.jvm.FreshTarget;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.WorkloadPlan;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /**
  * Tells another JVM with the same class path how to make a target or a workload that nobody has
@@ -47,7 +47,7 @@ record Portable(String type, String method, List<String> values) {
         }
       }
       return new Portable(type.getName(), "", json(values));
-    } catch (ReflectiveOperationException | JsonProcessingException e) {
+    } catch (ReflectiveOperationException | JacksonException e) {
       // It may be registered; if not, the other JVM says what it needs.
       return new Portable(type.getName(), "", List.of());
     }
@@ -105,7 +105,7 @@ record Portable(String type, String method, List<String> values) {
     }
   }
 
-  private static List<String> json(List<Object> values) throws JsonProcessingException {
+  private static List<String> json(List<Object> values) throws JacksonException {
     List<String> texts = new ArrayList<>();
     for (Object value : values) {
       texts.add(JSON.writeValueAsString(value));
@@ -139,7 +139,7 @@ record Portable(String type, String method, List<String> values) {
       Type[] types =
           Stream.of(components).map(RecordComponent::getGenericType).toArray(Type[]::new);
       return kind.cast(open(constructor).newInstance(arguments(types).toArray()));
-    } catch (ReflectiveOperationException | JsonProcessingException e) {
+    } catch (ReflectiveOperationException | JacksonException e) {
       throw new IllegalArgumentException(
           "the simulation runs in another JVM, so "
               + type
@@ -148,7 +148,7 @@ record Portable(String type, String method, List<String> values) {
     }
   }
 
-  private WorkloadPlan lambda(Class<?> host) throws JsonProcessingException, NoSuchMethodException {
+  private WorkloadPlan lambda(Class<?> host) throws JacksonException, NoSuchMethodException {
     Method body =
         Stream.of(host.getDeclaredMethods())
             .filter(each -> each.getName().equals(method) && isBody(each, values.size()))
@@ -165,7 +165,7 @@ record Portable(String type, String method, List<String> values) {
     };
   }
 
-  private List<Object> arguments(Type[] types) throws JsonProcessingException {
+  private List<Object> arguments(Type[] types) throws JacksonException {
     List<Object> arguments = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
       arguments.add(JSON.readValue(values.get(i), JSON.constructType(types[i])));

@@ -2,7 +2,6 @@ package dev.ordeal.runner;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.Trace;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Reads and writes {@code trace.json}, which identifies the whole course of a simulated trial. */
 public final class TraceJson {
@@ -38,7 +38,7 @@ public final class TraceJson {
     if (!Files.exists(file(run))) {
       return Optional.empty();
     }
-    JsonNode json = JSON.readTree(Files.readString(file(run)));
-    return Optional.of(new Trace(json.path("hash").asText(), json.path("events").asLong()));
+    JsonNode json = Json.checked(() -> JSON.readTree(Files.readString(file(run))));
+    return Optional.of(new Trace(json.path("hash").asString(""), json.path("events").asLong(0)));
   }
 }

@@ -1,9 +1,5 @@
 package dev.ordeal.runner;
 
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.ordeal.environments.Shortcut;
 import dev.ordeal.environments.Trace;
 import dev.ordeal.environments.compose.ComposeSnapshot;
@@ -25,6 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.StdConverter;
 
 /**
  * The messages between a {@link SimulatorWorker} and its JVM, a line each. They have a socket of
@@ -166,7 +166,8 @@ final class WorkerChannel {
     String line = in.readLine();
     for (Class<?> type : TYPES) {
       if (line != null && line.startsWith(type.getSimpleName() + "{")) {
-        return (Message) JSON.readValue(line.substring(line.indexOf('{')), type);
+        return (Message)
+            Json.checked(() -> JSON.readValue(line.substring(line.indexOf('{')), type));
       }
     }
     throw new EOFException();

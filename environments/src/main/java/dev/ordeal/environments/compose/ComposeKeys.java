@@ -1,7 +1,5 @@
 package dev.ordeal.environments.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.simulated.container.ContainerSetting;
 import dev.ordeal.environments.simulated.container.SettingsCheck;
 import dev.ordeal.environments.stack.ComposeService;
@@ -15,6 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Holds a Compose file against the table of {@link ContainerSetting}. */
 final class ComposeKeys {
@@ -61,7 +61,7 @@ final class ComposeKeys {
     if (service.replicas() == 0) {
       return;
     }
-    ObjectNode keys = service.keys().deepCopy();
+    ObjectNode keys = (ObjectNode) service.keys().deepCopy();
     keys.putArray("volumes").addAll(service.volumes().stream().map(VolumeMount::keys).toList());
     List<String> refused = new ArrayList<>(check.ofContainer(keys));
     Set<String> networks = ComposeNetworks.networks(service).keySet();
@@ -70,7 +70,7 @@ final class ComposeKeys {
       keys.path(section)
           .forEach(entry ->
               refused.addAll(
-                  checkDefinition(section, entry.path("source").asText(entry.asText()))));
+                  checkDefinition(section, entry.path("source").asString(entry.asString("")))));
     }
     if (!refused.isEmpty()) {
       throw new NotSimulatedException(service.name(), "'" + String.join("' and '", refused) + "'");

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.simulated.container.MountSource;
 import dev.ordeal.environments.simulated.container.MountSource.Bound;
 import dev.ordeal.environments.simulated.container.MountSource.InMemory;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Reads what a service mounts: volumes, the user's files, tmpfs, configs and secrets. */
 record ComposeMounts(JsonNode config) {
@@ -103,20 +103,21 @@ record ComposeMounts(JsonNode config) {
   private MountSource named(ComposeService service, String name, String target, boolean readOnly) {
     JsonNode definition = config.path("volumes").path(name);
     JsonNode options = definition.path("driver_opts");
-    if (options.path("o").asText().matches("(.*,)?r?bind(,.*)?")) {
-      return bound(service, options.path("device").asText(), target, readOnly);
+    if (options.path("o").asString("").matches("(.*,)?r?bind(,.*)?")) {
+      return bound(service, options.path("device").asString(""), target, readOnly);
     }
-    if (options.path("type").asText().equals("tmpfs")) {
+    if (options.path("type").asString("").equals("tmpfs")) {
       if (containersWith(name) > 1) {
         throw new NotSimulatedException(
             service.name(), "the tmpfs volume " + name + ", which is shared");
       }
-      return new InMemory((readOnly ? "ro" : "rw") + ",mode=1777," + options.path("o").asText());
+      return new InMemory(
+          (readOnly ? "ro" : "rw") + ",mode=1777," + options.path("o").asString(""));
     }
     if (options.has("device")) {
       throw new NotSimulatedException(service.name(), "the volume " + name + " on a 'device'");
     }
-    return new Named(definition.path("name").asText("ordeal_" + name), readOnly);
+    return new Named(definition.path("name").asString("ordeal_" + name), readOnly);
   }
 
   private int containersWith(String volume) {
@@ -137,11 +138,11 @@ record ComposeMounts(JsonNode config) {
   private Map<String, MountSource> files(ComposeService service, String section, String folder) {
     Map<String, MountSource> files = new TreeMap<>();
     for (JsonNode entry : service.keys().path(section)) {
-      String name = entry.path("source").asText(entry.asText());
+      String name = entry.path("source").asString(entry.asString(""));
       JsonNode definition = config.path(section).path(name);
-      String target = Path.of(folder).resolve(entry.path("target").asText(name)).toString();
+      String target = Path.of(folder).resolve(entry.path("target").asString(name)).toString();
       int mode = ComposeValues.mode(entry.path("mode")).orElse(READ_ONLY);
-      Owner owner = new Owner(entry.path("uid").asInt(), entry.path("gid").asInt());
+      Owner owner = new Owner(entry.path("uid").asInt(0), entry.path("gid").asInt(0));
       Optional<MountSource> file =
           ComposeValues.text(definition.path("file"))
               .filter(path -> Files.exists(Path.of(path)))

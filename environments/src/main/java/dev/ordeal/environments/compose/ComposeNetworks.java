@@ -1,7 +1,5 @@
 package dev.ordeal.environments.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.ordeal.environments.stack.ComposeService;
 import dev.ordeal.environments.stack.ComposeValues;
 import dev.ordeal.environments.stack.Replica;
@@ -19,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Gives containers their addresses and names. A simulated host has one address, which holds in all
@@ -97,7 +97,7 @@ public final class ComposeNetworks {
     Stream<String> given =
         networks.stream()
             .flatMap(network -> definitions.path(network).at("/ipam/config").valueStream())
-            .map(range -> range.path("subnet").asText());
+            .map(range -> range.path("subnet").asString(""));
     return Stream.concat(given, Stream.of(USUAL_SUBNET))
         .flatMap(text -> Address.parse(text).stream())
         .findFirst()
@@ -153,7 +153,7 @@ public final class ComposeNetworks {
     networks(service)
         .forEach((network, settings) ->
             names.put(
-                definitions.path(network).path("name").asText("ordeal_" + network),
+                definitions.path(network).path("name").asString("ordeal_" + network),
                 Stream.concat(
                         everywhere.stream(), ComposeValues.texts(settings.path("aliases")).stream())
                     .toList()));

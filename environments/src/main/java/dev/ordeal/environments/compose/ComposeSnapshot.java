@@ -1,7 +1,5 @@
 package dev.ordeal.environments.compose;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.LaunchProgress;
 import dev.ordeal.environments.docker.cluster.ImageFinder;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What Compose and the engine have said about Compose files. A command asks them once, and passes
@@ -116,7 +116,7 @@ public record ComposeSnapshot(
   JsonNode tree() {
     try {
       return Json.JSON.readTree(config);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalStateException("a snapshot holds the JSON that it has written", e);
     }
   }

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.simulated.container.ContainerDefinition;
 import dev.ordeal.environments.simulated.container.ContainerSpec;
 import dev.ordeal.environments.simulated.container.MountSource;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The simulated containers of a stack. */
 record ComposeSystem(Stack stack, ComposeNetworks networks, ComposeMounts mounts) {

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.compose;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.Environment;
 import dev.ordeal.environments.RealStack;
 import dev.ordeal.environments.docker.DockerCopies;
@@ -51,6 +50,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The services of a Compose file as a target. It has the name, the clients and the settings of
@@ -364,7 +364,7 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
   @Override
   public ContainerSpec container(NodeView view, Volumes volumes) {
     Replica replica = layout.all().get(view.node());
-    ObjectNode keys = replica.service().keys().deepCopy();
+    ObjectNode keys = (ObjectNode) replica.service().keys().deepCopy();
     suite.ifPresent(tests -> tests.makeIdle(replica.service().name(), keys));
     return simulation()
         .container(

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.simulated.container.ContainerDefinition;
 import dev.ordeal.environments.stack.ComposeService;
 import dev.ordeal.environments.stack.ComposeValues;
@@ -10,6 +9,7 @@ import dev.ordeal.simulator.linux.Ulimit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Turns the keys of a service into the settings of a simulated container. */
 record ServiceContainer(ComposeService service) {
@@ -20,8 +20,8 @@ record ServiceContainer(ComposeService service) {
         .user(service.text("user"))
         .folder(service.text("working_dir"))
         .stopSignal(service.text("stop_signal"))
-        .readOnly(service.keys().path("read_only").asBoolean())
-        .init(service.keys().path("init").asBoolean())
+        .readOnly(service.keys().path("read_only").asBoolean(false))
+        .init(service.keys().path("init").asBoolean(false))
         .health(service.health())
         .options(options());
     ComposeValues.entries(service.keys().path("environment"))
@@ -35,14 +35,14 @@ record ServiceContainer(ComposeService service) {
             limits.put(
                 ContainerDefinition.ulimit(resource),
                 new Ulimit.Limit(
-                    limit.path("soft").asLong(limit.asLong()),
-                    limit.path("hard").asLong(limit.asLong()))));
+                    limit.path("soft").asLong(limit.asLong(0)),
+                    limit.path("hard").asLong(limit.asLong(0)))));
     return new ContainerOptions(
         ComposeValues.texts(service.keys().path("group_add")),
         limits,
         service.text("domainname"),
-        service.keys().path("tty").asBoolean(),
-        service.keys().path("stdin_open").asBoolean());
+        service.keys().path("tty").asBoolean(false),
+        service.keys().path("stdin_open").asBoolean(false));
   }
 
   List<Exec> startHooks() {

@@ -1,12 +1,12 @@
 package dev.ordeal.environments.docker;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.docker.compose.ComposeFiles;
 import dev.ordeal.targetapi.yaml.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The part of {@link ComposeFiles} that releases offer under this name. */
 public record ComposeFile(List<Path> files, List<String> leftOut, List<String> added) {

@@ -1,7 +1,5 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What Ordeal reads in a cluster outside of its copies. */
 final class ClusterFacts {
@@ -40,7 +40,9 @@ final class ClusterFacts {
     kubectl = Namespace.fresh(context).kubectl();
     Tool.Result answer = kubectl.run("get", "--raw", "/version", "--request-timeout=15s");
     version =
-        Tool.json(answer.orThrow("reach the cluster of " + context)).path("gitVersion").asText();
+        Tool.json(answer.orThrow("reach the cluster of " + context))
+            .path("gitVersion")
+            .asString("");
     for (String verb : List.of("create", "list", "delete")) {
       if (!kubectl.run("auth", "can-i", verb, "namespaces").isOk()) {
         throw new ClusterException(
@@ -52,7 +54,7 @@ final class ClusterFacts {
   }
 
   private static List<String> names(Stream<JsonNode> objects) {
-    return objects.map(each -> each.at("/metadata/name").asText()).toList();
+    return objects.map(each -> each.at("/metadata/name").asString("")).toList();
   }
 
   /** Returns the options that tell {@code helm template} what {@code helm install} would ask. */

@@ -1,12 +1,12 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.history.text.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Kills a container from within, without any privilege. Its first process ignores a SIGKILL from
@@ -46,7 +46,7 @@ record ContainerKill(Kubectl kubectl, PodWaits waits, String helperImage) {
    */
   Optional<String> kill(Pod pod, Pod.Container victim) {
     JsonNode spec = pod.json().path("spec");
-    if (spec.path("hostPID").asBoolean()) {
+    if (spec.path("hostPID").asBoolean(false)) {
       return Optional.of("the cluster has given its pod the processes of the node");
     }
     String script = (pod.sharesProcesses() ? "" : LIMIT) + KILL_OTHERS;
@@ -87,8 +87,8 @@ record ContainerKill(Kubectl kubectl, PodWaits waits, String helperImage) {
                     "-MIO::Socket::INET",
                     "-e",
                     CONNECT,
-                    pod.json().at("/status/podIP").asText()),
-                ports.map(JsonNode::asText).distinct())
+                    pod.json().at("/status/podIP").asString("")),
+                ports.map(node -> node.asString("")).distinct())
             .toList());
   }
 
@@ -116,8 +116,8 @@ record ContainerKill(Kubectl kubectl, PodWaits waits, String helperImage) {
     pod.json()
         .at("/spec/containers")
         .valueStream()
-        .filter(
-            each -> each.path("name").asText().equals(victim.name()) && each.has("securityContext"))
+        .filter(each ->
+            each.path("name").asString("").equals(victim.name()) && each.has("securityContext"))
         .forEach(each -> helper.set("securityContext", each.get("securityContext")));
     return kubectl.run(
         "patch", "pod", pod.name(), "--subresource=ephemeralcontainers", "--patch=" + patch);

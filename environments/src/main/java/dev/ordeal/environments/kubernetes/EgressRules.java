@@ -1,13 +1,13 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.egress.SharedHosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The NetworkPolicy that closes the way out of one copy. Its pods may reach each other, name
@@ -63,9 +63,9 @@ record EgressRules(List<String> shared, List<Manifest> objects) {
               .path("endpoints")
               .valueStream()
               .flatMap(each -> each.path("addresses").valueStream())
-              .map(JsonNode::asText)
+              .map(node -> node.asString(""))
               .toList(),
-          slice.path("ports").valueStream().map(each -> each.path("port").asInt()).toList());
+          slice.path("ports").valueStream().map(each -> each.path("port").asInt(0)).toList());
     }
     List<String> hosts = new ArrayList<>();
     for (String name : shared) {
@@ -95,7 +95,7 @@ record EgressRules(List<String> shared, List<Manifest> objects) {
   private Stream<String> externalNames(String service) {
     return objects.stream()
         .filter(each -> each.is("Service") && each.name().equals(service))
-        .map(each -> each.json().at("/spec/externalName").asText())
+        .map(each -> each.json().at("/spec/externalName").asString(""))
         .filter(name -> !name.isEmpty());
   }
 

@@ -1,9 +1,9 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.LaunchProgress;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Finds out whether a cluster enforces NetworkPolicies, which it accepts in any case. The relay

@@ -1,7 +1,7 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.secret.Secrets;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An event of Kubernetes. It stands for all its repetitions.
@@ -21,14 +21,14 @@ record Event(
     String time) {
   static Event of(JsonNode json) {
     return new Event(
-        json.at("/metadata/uid").asText(),
-        json.at("/involvedObject/name").asText(),
-        json.at("/involvedObject/uid").asText(),
-        json.at("/involvedObject/fieldPath").asText(),
-        json.path("reason").asText(),
-        json.path("message").asText(),
-        json.path("type").asText().equals("Warning"),
-        json.path("lastTimestamp").asText(json.at("/metadata/creationTimestamp").asText()));
+        json.at("/metadata/uid").asString(""),
+        json.at("/involvedObject/name").asString(""),
+        json.at("/involvedObject/uid").asString(""),
+        json.at("/involvedObject/fieldPath").asString(""),
+        json.path("reason").asString(""),
+        json.path("message").asString(""),
+        json.path("type").asString("").equals("Warning"),
+        json.path("lastTimestamp").asString(json.at("/metadata/creationTimestamp").asString("")));
   }
 
   /** Returns whether the kubelet has stopped the last run of a container that has ended. */

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.environments.Pods;
 import dev.ordeal.report.search.Diagnosis;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Collects what the cluster shows during the faults of one check, and says which field of the
@@ -71,7 +71,7 @@ final class Findings {
                         .formatted(
                             budget.name(),
                             key,
-                            budget.json().path("spec").path(key).asText(),
+                            budget.json().path("spec").path(key).asString(""),
                             workload.name(),
                             Phrases.count(workload.replicas(), "replica")))),
             Symptom.ALLOWS_NO_EVICTION));
@@ -191,7 +191,7 @@ final class Findings {
 
     private static Stream<String> ofDroppedRequests(Manifest manifest) {
       JsonNode container = manifest.containers().get(0);
-      String name = "containers[" + container.path("name").asText() + "].";
+      String name = "containers[" + container.path("name").asString("") + "].";
       List<String> fields = new ArrayList<>();
       if (manifest.containers().stream().noneMatch(each -> each.hasNonNull("readinessProbe"))) {
         fields.add(
@@ -219,7 +219,7 @@ final class Findings {
       return Stream.of(
           volumes.stream()
               .filter(each -> each.has("emptyDir"))
-              .map(each -> each.path("name").asText())
+              .map(each -> each.path("name").asString(""))
               .reduce((some, next) -> some + ", " + next)
               .map(names ->
                   manifest.podField(

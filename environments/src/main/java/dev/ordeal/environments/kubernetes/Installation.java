@@ -1,6 +1,5 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.LaunchProgress;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Creates the objects of a copy in the order of their Helm hooks, and waits until it serves.
@@ -60,7 +60,7 @@ record Installation(Kubectl kubectl, PodWaits waits, Duration limit, LaunchProgr
     List<Manifest> open = new ArrayList<>(objects);
     open.removeIf(each ->
         !each.is("Deployment", "StatefulSet", "Job", "Pod")
-            || each.json().at("/spec/suspend").asBoolean());
+            || each.json().at("/spec/suspend").asBoolean(false));
     boolean hasStarted =
         waits.await(
             limit,
@@ -93,7 +93,7 @@ record Installation(Kubectl kubectl, PodWaits waits, Duration limit, LaunchProgr
       // Kubernetes may delete a finished Job at once.
       Optional<JsonNode> job =
           kubectl.list("/apis/batch/v1/namespaces/" + kubectl.namespace() + "/jobs").stream()
-              .filter(each -> each.at("/metadata/name").asText().equals(manifest.name()))
+              .filter(each -> each.at("/metadata/name").asString("").equals(manifest.name()))
               .findFirst();
       if (job.flatMap(each -> Pod.condition(each, "Failed", "True")).isPresent()) {
         throw notStarted(manifest, "has failed");

@@ -1,8 +1,5 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.environments.egress.SharedHosts;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.workload.settings.Nearest;
@@ -19,6 +16,9 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Keeps a copy within its namespace. It refuses what could reach further, and leaves out what would
@@ -140,7 +140,7 @@ record Isolation(
         labels
             .setAll(own)
             .properties()
-            .removeIf(label -> label.getValue().asText().equals(each.name()));
+            .removeIf(label -> label.getValue().asString("").equals(each.name()));
       }
     }
     return labels;
@@ -244,7 +244,7 @@ record Isolation(
   private static boolean isPublished(Manifest manifest) {
     JsonNode spec = manifest.json().path("spec");
     return manifest.is("Service")
-        && (List.of("NodePort", "LoadBalancer").contains(spec.path("type").asText())
+        && (List.of("NodePort", "LoadBalancer").contains(spec.path("type").asString(""))
             || spec.has("externalIPs"));
   }
 
@@ -274,9 +274,9 @@ record Isolation(
         .filter(spec ->
             own.id()
                 .equals(
-                    spec.at("/scaleTargetRef/kind").asText()
+                    spec.at("/scaleTargetRef/kind").asString("")
                         + " "
-                        + spec.at("/scaleTargetRef/name").asText()))
+                        + spec.at("/scaleTargetRef/name").asString("")))
         .forEach(spec ->
             own.json()
                 .withObjectProperty("spec")
@@ -285,7 +285,7 @@ record Isolation(
   }
 
   private Stream<Refusal> refusals(Manifest manifest, Predicate<String> isDoubtful) {
-    String group = manifest.json().path("apiVersion").asText().replaceFirst("/?[^/]*$", "");
+    String group = manifest.json().path("apiVersion").asString("").replaceFirst("/?[^/]*$", "");
     if (!KINDS.getOrDefault(group, List.of()).contains(manifest.kind())) {
       return Stream.of(
           new Refusal(
@@ -348,7 +348,7 @@ record Isolation(
       claims.add(manifest.json());
     }
     for (JsonNode volume : manifest.podSpec().path("volumes")) {
-      String field = manifest.podField("volumes[" + volume.path("name").asText() + "]");
+      String field = manifest.podField("volumes[" + volume.path("name").asString("") + "]");
       claims.add(volume.at("/ephemeral/volumeClaimTemplate"));
       volume.properties().stream()
           .filter(each -> !OWN_VOLUMES.contains(each.getKey()) && !each.getValue().isNull())
@@ -359,7 +359,7 @@ record Isolation(
                       field,
                       "is a volume of the type %s, which exists outside of the copy: use a claim or an emptyDir"
                           .formatted(each.getKey()))));
-      String claim = volume.at("/persistentVolumeClaim/claimName").asText();
+      String claim = volume.at("/persistentVolumeClaim/claimName").asString("");
       if (!claim.isEmpty()
           && wanted().stream()
               .noneMatch(each -> each.id().equals("PersistentVolumeClaim " + claim))) {
@@ -376,7 +376,7 @@ record Isolation(
           .filter(spec::hasNonNull)
           // A claim without a class binds whichever existing volume fits.
           .filter(
-              key -> key.equals("storageClassName") == spec.get(key).equals(TextNode.valueOf("")))
+              key -> key.equals("storageClassName") == spec.get(key).equals(StringNode.valueOf("")))
           .forEach(key ->
               found.add(
                   new Refusal(
@@ -391,23 +391,23 @@ record Isolation(
   private static Stream<Refusal> ofNode(Manifest manifest) {
     Stream.Builder<String> fields = Stream.builder();
     Stream.of("hostNetwork", "hostPID", "hostIPC")
-        .filter(key -> manifest.podSpec().path(key).asBoolean())
+        .filter(key -> manifest.podSpec().path(key).asBoolean(false))
         .forEach(fields);
     for (JsonNode container : manifest.allContainers().toList()) {
-      String prefix = "containers[" + container.path("name").asText() + "].";
-      if (container.at("/securityContext/privileged").asBoolean()) {
+      String prefix = "containers[" + container.path("name").asString("") + "].";
+      if (container.at("/securityContext/privileged").asBoolean(false)) {
         fields.add(prefix + "securityContext.privileged");
       }
       if (container
           .path("ports")
           .valueStream()
-          .anyMatch(port -> port.path("hostPort").asInt() != 0)) {
+          .anyMatch(port -> port.path("hostPort").asInt(0) != 0)) {
         fields.add(prefix + "ports.hostPort");
       }
       container
           .at("/securityContext/capabilities/add")
           .valueStream()
-          .map(JsonNode::asText)
+          .map(node -> node.asString(""))
           .filter(HARMLESS_CAPABILITY.asMatchPredicate().negate())
           .forEach(name -> fields.add(prefix + "securityContext.capabilities.add[" + name + "]"));
     }

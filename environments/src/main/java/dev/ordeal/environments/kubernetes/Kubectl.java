@@ -1,11 +1,11 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Calls {@code kubectl} for one namespace, and never with the user's current context. */
 record Kubectl(String context, String namespace) {

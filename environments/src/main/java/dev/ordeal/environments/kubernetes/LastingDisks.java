@@ -1,12 +1,12 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.EnvironmentException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Has the cluster delete the volumes of the copies with their namespaces, and names those that it
@@ -26,10 +26,10 @@ final class LastingDisks {
         kubectl.read(kubectl.path("persistentvolumeclaims")).stream()
             .flatMap(list -> list.path("items").valueStream())
             .toList()) {
-      String volume = claim.at("/spec/volumeName").asText();
+      String volume = claim.at("/spec/volumeName").asString("");
       if (!volume.isEmpty() && seen.add(volume)) {
         Optional<String> policy =
-            policy(kubectl, volume, claim.at("/spec/storageClassName").asText());
+            policy(kubectl, volume, claim.at("/spec/storageClassName").asString(""));
         if (policy.isEmpty()) {
           unknown.add(volume);
         } else if (policy.get().equals("Retain") && !setToDelete(kubectl, claim, volume)) {
@@ -42,16 +42,16 @@ final class LastingDisks {
   private static Optional<String> policy(Kubectl kubectl, String volume, String storageClass) {
     return kubectl
         .read("/api/v1/persistentvolumes/" + volume)
-        .map(json -> json.at("/spec/persistentVolumeReclaimPolicy").asText())
+        .map(json -> json.at("/spec/persistentVolumeReclaimPolicy").asString(""))
         .or(() ->
             kubectl
                 .read("/apis/storage.k8s.io/v1/storageclasses/" + storageClass)
-                .map(json -> json.path("reclaimPolicy").asText()));
+                .map(json -> json.path("reclaimPolicy").asString("")));
   }
 
   /** Only a volume that is named after its claim was made for it. Any other is the user's. */
   private static boolean setToDelete(Kubectl kubectl, JsonNode claim, String volume) {
-    return volume.equals("pvc-" + claim.at("/metadata/uid").asText())
+    return volume.equals("pvc-" + claim.at("/metadata/uid").asString(""))
         && kubectl
             .run(
                 "patch",

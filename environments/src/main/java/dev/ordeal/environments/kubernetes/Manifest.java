@@ -2,16 +2,16 @@ package dev.ordeal.environments.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** One object of the user's manifests. */
 record Manifest(ObjectNode json) {
@@ -50,20 +50,20 @@ record Manifest(ObjectNode json) {
 
   private JsonNode changed(JsonNode node, String path, String key, Function<Text, String> change) {
     for (Map.Entry<String, JsonNode> each : node.properties()) {
-      String name = each.getKey().equals("value") ? node.path("name").asText() : each.getKey();
+      String name = each.getKey().equals("value") ? node.path("name").asString("") : each.getKey();
       each.setValue(changed(each.getValue(), path + "." + each.getKey(), name, change));
     }
     for (int i = 0; node.isArray() && i < node.size(); i++) {
-      String item = path + "[" + node.get(i).path("name").asText(Integer.toString(i)) + "]";
+      String item = path + "[" + node.get(i).path("name").asString(Integer.toString(i)) + "]";
       ((ArrayNode) node).set(i, changed(node.get(i), item, key, change));
     }
-    if (!node.isTextual()) {
+    if (!node.isString()) {
       return node;
     }
     boolean isEncoded = path.startsWith(is("Secret") ? ".data." : ".binaryData.");
-    String value = isEncoded ? decoded(node.asText()) : node.asText();
+    String value = isEncoded ? decoded(node.asString("")) : node.asString("");
     String next = change.apply(new Text(path.substring(1), key, value));
-    return next.equals(value) ? node : TextNode.valueOf(isEncoded ? encoded(next) : next);
+    return next.equals(value) ? node : StringNode.valueOf(isEncoded ? encoded(next) : next);
   }
 
   static String encoded(String text) {
@@ -84,11 +84,11 @@ record Manifest(ObjectNode json) {
   }
 
   String kind() {
-    return json.path("kind").asText();
+    return json.path("kind").asString("");
   }
 
   String name() {
-    return json.at("/metadata/name").asText(json.at("/metadata/generateName").asText());
+    return json.at("/metadata/name").asString(json.at("/metadata/generateName").asString(""));
   }
 
   /** Returns its kind and name, such as {@code Deployment web}. */
@@ -105,7 +105,7 @@ record Manifest(ObjectNode json) {
   }
 
   Phase phase() {
-    List<String> hooks = List.of(annotation(HOOK).asText().split(" *, *", -1));
+    List<String> hooks = List.of(annotation(HOOK).asString("").split(" *, *", -1));
     if (annotation(HOOK).isMissingNode()) {
       return Phase.INSTALL;
     } else if (hooks.contains("pre-install")) {
@@ -119,7 +119,7 @@ record Manifest(ObjectNode json) {
   }
 
   int weight() {
-    return annotation(HOOK + "-weight").asInt();
+    return annotation(HOOK + "-weight").asInt(0);
   }
 
   /** Returns the path of its pods' metadata and spec, such as {@code /spec/template}. */

@@ -1,15 +1,15 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.report.secret.Secrets;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The user's manifests, kustomizations and charts. Ordeal creates their objects itself, so that it
@@ -106,7 +106,7 @@ record ManifestFiles(String files, List<String> values, Optional<ClusterFacts> c
     try (MappingIterator<ObjectNode> all =
         Json.JSON.readerFor(ObjectNode.class).readValues(objects)) {
       return all.readAll().stream().map(Manifest::new).toList();
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new ClusterException("cannot read what kubectl makes of " + path);
     }
   }
@@ -115,9 +115,13 @@ record ManifestFiles(String files, List<String> values, Optional<ClusterFacts> c
     manifest
         .allContainers()
         .flatMap(each -> each.path("env").valueStream())
-        .forEach(each -> Secrets.learn(each.path("name").asText(), each.path("value").asText()));
+        .forEach(
+            each -> Secrets.learn(each.path("name").asString(""), each.path("value").asString("")));
     if (manifest.is("ConfigMap")) {
-      manifest.json().path("data").forEachEntry((key, value) -> Secrets.learn(key, value.asText()));
+      manifest
+          .json()
+          .path("data")
+          .forEachEntry((key, value) -> Secrets.learn(key, value.asString("")));
     }
     for (Manifest.Text each : manifest.is("Secret") ? manifest.texts() : List.<Manifest.Text>of()) {
       if (each.path().matches("(data|stringData)\\..*")) {

@@ -1,7 +1,5 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.HarnessId;
 import dev.ordeal.environments.Leftover;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The namespace of one copy. Ordeal changes no other. */
 record Namespace(Kubectl kubectl) implements Leftover {
@@ -68,11 +68,11 @@ record Namespace(Kubectl kubectl) implements Leftover {
   static List<Leftover> leftovers(String context) {
     List<Leftover> found = new ArrayList<>();
     for (JsonNode json : fresh(context).kubectl.list("/api/v1/namespaces?labelSelector=" + LABEL)) {
-      Namespace each = new Namespace(new Kubectl(context, json.at("/metadata/name").asText()));
+      Namespace each = new Namespace(new Kubectl(context, json.at("/metadata/name").asString("")));
       Optional<HarnessId> owner =
-          HarnessId.parse(json.at("/metadata/annotations").path(HARNESS).asText());
+          HarnessId.parse(json.at("/metadata/annotations").path(HARNESS).asString(""));
       if (each.name().startsWith(PREFIX)
-          && json.at("/metadata/labels").path(LABEL).asText().equals(each.name())
+          && json.at("/metadata/labels").path(LABEL).asString("").equals(each.name())
           && !json.path("metadata").has("deletionTimestamp")
           && owner
               .filter(id ->
@@ -138,8 +138,8 @@ record Namespace(Kubectl kubectl) implements Leftover {
         .addObject()
         .put("name", kubectl.context())
         .putObject("context")
-        .put("cluster", own.at("/contexts/0/context/cluster").asText())
-        .put("user", own.at("/contexts/0/context/user").asText())
+        .put("cluster", own.at("/contexts/0/context/cluster").asString(""))
+        .put("user", own.at("/contexts/0/context/user").asString(""))
         .put("namespace", name());
     return json.toString();
   }

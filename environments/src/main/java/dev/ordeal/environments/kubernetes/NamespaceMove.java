@@ -24,7 +24,7 @@ record NamespaceMove(String from, String to, List<Manifest> all) {
         .map(each ->
             each.json()
                 .at(each.is("Namespace") ? "/metadata/name" : "/metadata/namespace")
-                .asText(""))
+                .asString(""))
         .filter(name -> !name.isEmpty() && !name.equals(own))
         .distinct()
         .sorted()

@@ -1,10 +1,10 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A pod as it is now.
@@ -44,21 +44,21 @@ record Pod(
     private static Container of(JsonNode json) {
       JsonNode state = json.path("state");
       return new Container(
-          json.path("name").asText(),
-          json.path("containerID").asText(),
-          json.path("restartCount").asInt(),
+          json.path("name").asString(""),
+          json.path("containerID").asString(""),
+          json.path("restartCount").asInt(0),
           state.has("running"),
           Optional.ofNullable(state.get("waiting"))
-              .map(
-                  each -> new Waiting(each.path("reason").asText(), each.path("message").asText())),
+              .map(each ->
+                  new Waiting(each.path("reason").asString(""), each.path("message").asString(""))),
           Optional.ofNullable(
                   (state.has("terminated") ? state : json.path("lastState")).get("terminated"))
               .map(each ->
                   new Ending(
-                      each.path("containerID").asText(),
-                      each.path("exitCode").asInt(),
-                      each.path("reason").asText(),
-                      each.path("startedAt").asText())));
+                      each.path("containerID").asString(""),
+                      each.path("exitCode").asInt(0),
+                      each.path("reason").asString(""),
+                      each.path("startedAt").asString(""))));
     }
 
     /** Returns whether it has ended, and Kubernetes has not started it again yet. */
@@ -70,13 +70,13 @@ record Pod(
   static Pod of(JsonNode json) {
     JsonNode metadata = json.path("metadata");
     return new Pod(
-        metadata.path("name").asText(),
-        metadata.path("uid").asText(),
+        metadata.path("name").asString(""),
+        metadata.path("uid").asString(""),
         owner(metadata),
-        json.at("/status/phase").asText(),
+        json.at("/status/phase").asString(""),
         condition(json, "Ready", "True").isPresent(),
         metadata.has("deletionTimestamp"),
-        condition(json, "PodScheduled", "False").map(each -> each.path("message").asText()),
+        condition(json, "PodScheduled", "False").map(each -> each.path("message").asString("")),
         json.at("/status/initContainerStatuses").valueStream().map(Container::of).toList(),
         json.at("/status/containerStatuses").valueStream().map(Container::of).toList(),
         json);
@@ -84,8 +84,8 @@ record Pod(
 
   /** A Deployment's ReplicaSet has its name, and then the hash of the pod's template. */
   private static String owner(JsonNode metadata) {
-    String kind = metadata.at("/ownerReferences/0/kind").asText();
-    String name = metadata.at("/ownerReferences/0/name").asText();
+    String kind = metadata.at("/ownerReferences/0/kind").asString("");
+    String name = metadata.at("/ownerReferences/0/name").asString("");
     return kind.equals("ReplicaSet")
         ? "Deployment " + name.replaceFirst("-[^-]+$", "")
         : kind + " " + name;
@@ -95,8 +95,8 @@ record Pod(
     return object
         .at("/status/conditions")
         .valueStream()
-        .filter(each -> each.path("type").asText().equals(type))
-        .filter(each -> each.path("status").asText().equals(status))
+        .filter(each -> each.path("type").asString("").equals(type))
+        .filter(each -> each.path("status").asString("").equals(status))
         .findFirst();
   }
 
@@ -108,12 +108,12 @@ record Pod(
       json.at("/spec/imagePullSecrets").forEach(uses::add);
     }
     return uses.stream()
-        .filter(each -> !each.path("optional").asBoolean())
-        .map(each -> each.path("secretName").asText(each.path("name").asText()));
+        .filter(each -> !each.path("optional").asBoolean(false))
+        .map(each -> each.path("secretName").asString(each.path("name").asString("")));
   }
 
   boolean sharesProcesses() {
-    return json.at("/spec/shareProcessNamespace").asBoolean();
+    return json.at("/spec/shareProcessNamespace").asBoolean(false);
   }
 
   boolean serves() {

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.target.PodFault;
 import dev.ordeal.history.text.Json;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Carries out the faults of a copy's pods. Each method blocks until its effect has been seen. */
 record PodFaults(
@@ -124,7 +124,7 @@ record PodFaults(
     return kubectl
         .list("/apis/policy/v1/namespaces/" + kubectl.namespace() + "/poddisruptionbudgets")
         .stream()
-        .filter(each -> each.at("/status/disruptionsAllowed").asInt() == 0)
+        .filter(each -> each.at("/status/disruptionsAllowed").asInt(0) == 0)
         .filter(each -> workload.manifest().hasPodLabels(each.at("/spec/selector/matchLabels")))
         .map(each -> new Manifest((ObjectNode) each))
         .findFirst();

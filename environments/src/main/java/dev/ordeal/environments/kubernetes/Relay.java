@@ -2,8 +2,6 @@ package dev.ordeal.environments.kubernetes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.environments.LaunchProgress;
 import dev.ordeal.environments.RelayClient;
 import java.io.BufferedReader;
@@ -15,6 +13,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A pod from which connections reach the Services of a copy, as those of any other client in the
@@ -59,7 +59,7 @@ final class Relay implements AutoCloseable {
     return new Manifest(
         (ObjectNode)
             Tool.json(
-                MANIFEST.formatted(name, TextNode.valueOf(image), TextNode.valueOf(program))));
+                MANIFEST.formatted(name, StringNode.valueOf(image), StringNode.valueOf(program))));
   }
 
   /** Starts the pod, and the program in it. */

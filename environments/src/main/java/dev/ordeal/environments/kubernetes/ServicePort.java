@@ -1,6 +1,5 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.local.link.PortRelay;
 import dev.ordeal.environments.local.link.PortSwitch;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** A port of this machine that leads to a port of a Service, as in {@code --port 8080:web:80}. */
 record ServicePort(int local, String service, int port) {
@@ -26,7 +26,8 @@ record ServicePort(int local, String service, int port) {
     ServicePort read =
         new ServicePort(
             Integer.parseInt(form.group(1)), form.group(2), Integer.parseInt(form.group(3)));
-    List<String> ports = read.manifest(manifests).json().at("/spec/ports").findValuesAsText("port");
+    List<String> ports =
+        read.manifest(manifests).json().at("/spec/ports").findValuesAsString("port");
     if (!ports.contains(form.group(3))) {
       throw new IllegalArgumentException(
           "--port: Service %s has no port %s, only %s"

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.CallTaps;
 import dev.ordeal.environments.RelayClient;
 import dev.ordeal.environments.RequestSender;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Carries the connections of the tests to the Services of one copy. It sees their requests on the
@@ -37,9 +37,9 @@ final class ServiceRoutes implements CallTaps, RequestSender {
   ServiceRoutes(Kubectl kubectl, RelayClient relay, List<ServicePort> ports) throws IOException {
     this.relay = relay;
     for (JsonNode service : kubectl.list(kubectl.path("services"))) {
-      Optional.of(service.at("/spec/clusterIP").asText("None"))
+      Optional.of(service.at("/spec/clusterIP").asString("None"))
           .filter(address -> !address.equals("None"))
-          .ifPresent(address -> addresses.put(service.at("/metadata/name").asText(), address));
+          .ifPresent(address -> addresses.put(service.at("/metadata/name").asString(""), address));
     }
     for (ServicePort port : ports) {
       ServerSocket entrance = new ServerSocket(0, 1024, InetAddress.getLoopbackAddress());

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.Containers;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.workload.settings.Durations;
@@ -10,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One run of tests that are a Job or a Pod, as a new pod that is not restarted. */
 final class TestPod implements Containers.Execution {

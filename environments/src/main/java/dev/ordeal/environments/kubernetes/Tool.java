@@ -2,8 +2,6 @@ package dev.ordeal.environments.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.Threads;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.workload.settings.Durations;
@@ -17,6 +15,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code kubectl} or {@code helm} as the user would. */
 final class Tool {
@@ -109,7 +109,7 @@ final class Tool {
   static JsonNode json(String text) {
     try {
       return Json.JSON.readTree(text);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new ClusterException("kubectl has printed no JSON: " + e.getOriginalMessage());
     }
   }

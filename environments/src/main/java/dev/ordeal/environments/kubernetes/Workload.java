@@ -1,10 +1,10 @@
 package dev.ordeal.environments.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.stack.Stack;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** A Deployment or StatefulSet, which is a row of the table and one node of a trial. */
 record Workload(String node, Manifest manifest) {
@@ -40,11 +40,11 @@ record Workload(String node, Manifest manifest) {
         .template()
         .at("/metadata/annotations")
         .path("kubectl.kubernetes.io/default-container")
-        .asText(manifest.containers().get(0).path("name").asText());
+        .asString(manifest.containers().get(0).path("name").asString(""));
   }
 
   boolean hasRollingUpdate() {
-    return !manifest.json().at("/spec/updateStrategy/type").asText().equals("OnDelete");
+    return !manifest.json().at("/spec/updateStrategy/type").asString("").equals("OnDelete");
   }
 
   /** Returns whether a rolling update leaves it at least one pod at all times. */
@@ -52,18 +52,18 @@ record Workload(String node, Manifest manifest) {
     JsonNode strategy = manifest.json().at("/spec/strategy");
     JsonNode unavailable = strategy.at("/rollingUpdate/maxUnavailable");
     return isDeployment()
-        ? !strategy.path("type").asText().equals("Recreate")
-            && unavailable.asInt() < replicas()
-            && !unavailable.asText().equals("100%")
+        ? !strategy.path("type").asString("").equals("Recreate")
+            && unavailable.asInt(0) < replicas()
+            && !unavailable.asString("").equals("100%")
         : replicas() > 1;
   }
 
   /** Returns the containers that run a version of an image. */
   List<String> containersWith(String image) {
     return manifest.containers().stream()
-        .filter(
-            each -> Stack.repository(each.path("image").asText()).equals(Stack.repository(image)))
-        .map(each -> each.path("name").asText())
+        .filter(each ->
+            Stack.repository(each.path("image").asString("")).equals(Stack.repository(image)))
+        .map(each -> each.path("name").asString(""))
         .toList();
   }
 }

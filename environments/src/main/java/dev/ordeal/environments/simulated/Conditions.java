@@ -3,13 +3,14 @@ package dev.ordeal.environments.simulated;
 import static dev.ordeal.history.text.Json.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import dev.ordeal.environments.simulated.jvm.ProgramWorld;
+import dev.ordeal.history.text.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.exc.ValueInstantiationException;
 
 /**
  * Defines how the simulated world behaves without injected faults: by default like a small data
@@ -166,7 +167,7 @@ public record Conditions(
   private Conditions without(List<String> noise) {
     Map<String, Object> fields = fields();
     noise.forEach(each -> fields.put(each, 0L));
-    return JSON.convertValue(fields, Conditions.class);
+    return Json.converted(() -> JSON.convertValue(fields, Conditions.class));
   }
 
   /**
@@ -216,7 +217,7 @@ public record Conditions(
 
   private static Conditions made(Map<String, Object> fields) {
     try {
-      return JSON.convertValue(fields, Conditions.class);
+      return Json.converted(() -> JSON.convertValue(fields, Conditions.class));
     } catch (IllegalArgumentException e) {
       throw e.getCause() instanceof ValueInstantiationException refused
               && refused.getCause() instanceof IllegalArgumentException own
@@ -261,7 +262,7 @@ public record Conditions(
 
   @JsonIgnore
   private Map<String, Object> fields() {
-    Map<String, Object> fields = JSON.convertValue(this, FIELDS);
+    Map<String, Object> fields = Json.converted(() -> JSON.convertValue(this, FIELDS));
     fields.replaceAll((name, value) -> ((Number) value).longValue());
     return fields;
   }

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.stack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** A service, whose keys override the settings of its image. */
 public record ComposeService(String name, JsonNode keys) {
@@ -45,7 +45,7 @@ public record ComposeService(String name, JsonNode keys) {
     ComposeValues.entries(keys.path("depends_on"))
         .forEach((other, how) -> {
           String condition =
-              how.path("condition").asText("service_started").toUpperCase(Locale.ROOT);
+              how.path("condition").asString("service_started").toUpperCase(Locale.ROOT);
           all.put(
               other,
               new Dependency(
@@ -106,7 +106,7 @@ public record ComposeService(String name, JsonNode keys) {
 
   /** Returns whether {@code compose restart} of another service restarts it too. */
   public boolean restartsWith(String other) {
-    return keys.path("depends_on").path(other).path("restart").asBoolean();
+    return keys.path("depends_on").path(other).path("restart").asBoolean(false);
   }
 
   public boolean dependsOn(String other) {
@@ -116,16 +116,16 @@ public record ComposeService(String name, JsonNode keys) {
   public HealthOverride health() {
     JsonNode own = keys.path("healthcheck");
     List<String> test =
-        own.path("test").isTextual()
-            ? List.of("CMD-SHELL", own.path("test").asText())
+        own.path("test").isString()
+            ? List.of("CMD-SHELL", own.path("test").asString(""))
             : ComposeValues.texts(own.path("test"));
     return new HealthOverride(
-        own.path("disable").asBoolean() ? List.of("NONE") : test,
+        own.path("disable").asBoolean(false) ? List.of("NONE") : test,
         ComposeValues.duration(own.path("interval")),
         ComposeValues.duration(own.path("timeout")),
         ComposeValues.duration(own.path("start_period")),
         ComposeValues.duration(own.path("start_interval")),
-        Optional.of(own.path("retries").asInt()).filter(retries -> retries > 0));
+        Optional.of(own.path("retries").asInt(0)).filter(retries -> retries > 0));
   }
 
   public RestartPolicy restartPolicy() {
@@ -133,7 +133,7 @@ public record ComposeService(String name, JsonNode keys) {
     String[] words = text("restart").orElse("no").split(":", 2);
     int retries =
         deployed.path("max_attempts").asInt(words.length > 1 ? Integer.parseInt(words[1]) : 0);
-    return switch (deployed.path("condition").asText(words[0])) {
+    return switch (deployed.path("condition").asString(words[0])) {
       case "always", "unless-stopped", "any" -> new RestartPolicy(true, true, OptionalInt.empty());
       case "on-failure" ->
           new RestartPolicy(

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.stack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.secret.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the values that {@code compose config} prints, whose forms differ between versions of
@@ -20,13 +20,15 @@ public final class ComposeValues {
   private ComposeValues() {}
 
   public static Optional<String> text(JsonNode value) {
-    return value.isValueNode() && !value.isNull() ? Optional.of(value.asText()) : Optional.empty();
+    return value.isValueNode() && !value.isNull()
+        ? Optional.of(value.asString(""))
+        : Optional.empty();
   }
 
   /** Reads a list, or a single text. */
   public static List<String> texts(JsonNode value) {
     return value.isArray()
-        ? value.valueStream().map(JsonNode::asText).toList()
+        ? value.valueStream().map(node -> node.asString("")).toList()
         : text(value).stream().toList();
   }
 
@@ -41,13 +43,14 @@ public final class ComposeValues {
   /** Reads the mode of a file, which is a number, or an octal text. */
   public static Optional<Integer> mode(JsonNode value) {
     return text(value)
-        .map(text -> value.isNumber() ? value.asInt() : Integer.parseInt(text.replace("o", ""), 8));
+        .map(
+            text -> value.isNumber() ? value.asInt(0) : Integer.parseInt(text.replace("o", ""), 8));
   }
 
   /** Reads a time such as {@code 1m30s}; empty for zero, which means the default. */
   public static Optional<Duration> duration(JsonNode value) {
     double nanos =
-        TIME.matcher(value.asText())
+        TIME.matcher(value.asString(""))
             .results()
             .mapToDouble(part -> Double.parseDouble(part.group(1)) * nanosOf(part.group(2)))
             .sum();

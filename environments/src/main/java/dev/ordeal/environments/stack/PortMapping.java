@@ -1,12 +1,12 @@
 package dev.ordeal.environments.stack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An entry of {@code ports} or {@code expose}.
@@ -20,12 +20,12 @@ public record PortMapping(Optional<String> published, String target, String prot
   private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
 
   public static PortMapping of(JsonNode entry) {
-    Matcher text = SHORT.matcher(entry.asText());
+    Matcher text = SHORT.matcher(entry.asString(""));
     return text.matches()
         ? of(Optional.ofNullable(text.group(1)), text.group(2), Optional.ofNullable(text.group(3)))
         : of(
             ComposeValues.text(entry.path("published")),
-            entry.path("target").asText(),
+            entry.path("target").asString(""),
             ComposeValues.text(entry.path("protocol")));
   }
 

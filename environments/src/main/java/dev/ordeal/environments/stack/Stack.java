@@ -1,6 +1,5 @@
 package dev.ordeal.environments.stack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,6 +13,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The services of a Compose project.

@@ -1,19 +1,19 @@
 package dev.ordeal.environments.stack;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An entry of a service's {@code volumes}, in its long form. */
 public record VolumeMount(JsonNode keys, boolean relabels) {
   /** Reads either form. */
   public static VolumeMount of(JsonNode entry) {
-    if (!entry.isTextual()) {
-      return new VolumeMount(entry, entry.at("/bind/selinux").asText().equals("Z"));
+    if (!entry.isString()) {
+      return new VolumeMount(entry, entry.at("/bind/selinux").asString("").equals("Z"));
     }
-    String[] parts = entry.asText().split(":", -1);
+    String[] parts = entry.asString("").split(":", -1);
     ObjectNode volume = JsonNodeFactory.instance.objectNode();
     if (parts.length == 1 || parts[1].matches("r[ow]")) {
       return new VolumeMount(volume.put("target", parts[0]), false);
@@ -31,7 +31,7 @@ public record VolumeMount(JsonNode keys, boolean relabels) {
   }
 
   public String type() {
-    return keys.path("type").asText("volume");
+    return keys.path("type").asString("volume");
   }
 
   /** Returns the name of its volume; empty for an anonymous volume, and for other types. */
@@ -51,11 +51,11 @@ public record VolumeMount(JsonNode keys, boolean relabels) {
   }
 
   public String target() {
-    return keys.path("target").asText();
+    return keys.path("target").asString("");
   }
 
   public boolean isReadOnly() {
-    return keys.path("read_only").asBoolean();
+    return keys.path("read_only").asBoolean(false);
   }
 
   /**
@@ -66,7 +66,7 @@ public record VolumeMount(JsonNode keys, boolean relabels) {
   }
 
   public boolean isAnonymous() {
-    return keys.path("type").asText("volume").equals("volume")
-        && keys.path("source").asText("").isEmpty();
+    return keys.path("type").asString("volume").equals("volume")
+        && keys.path("source").asString("").isEmpty();
   }
 }

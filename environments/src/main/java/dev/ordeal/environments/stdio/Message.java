@@ -1,9 +1,5 @@
 package dev.ordeal.environments.stdio;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.MessageProgram.ProtocolException;
 import dev.ordeal.history.text.Json;
@@ -11,6 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One message between nodes, clients and services. */
 record Message(String src, String dest, Map<String, Object> body) {
@@ -35,7 +35,7 @@ record Message(String src, String dest, Map<String, Object> body) {
     Map<String, Object> fields;
     try {
       fields = JSON.readValue(line, OBJECT);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       fields = null;
     }
     if (fields == null) {

@@ -3,8 +3,6 @@ package dev.ordeal.environments.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.ordeal.environments.simulated.container.ContainerSpec;
 import dev.ordeal.environments.simulated.container.MountSource;
 import dev.ordeal.environments.simulated.container.Volumes;
@@ -26,6 +24,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Reads what the versions of Compose print. */
 class ComposeSystemTests {
@@ -174,7 +174,7 @@ class ComposeSystemTests {
                       : '"' + word.replaceAll("[\"\\\\]", "\\\\$0") + '"')
               .collect(Collectors.joining(" \n"));
 
-      assertThat(ComposeValues.command(JsonNodeFactory.instance.textNode(line))).contains(words);
+      assertThat(ComposeValues.command(JsonNodeFactory.instance.stringNode(line))).contains(words);
     }
   }
 }

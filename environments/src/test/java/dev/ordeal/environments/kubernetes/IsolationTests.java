@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks which objects of a user's manifests may reach a cluster. */
 class IsolationTests {
@@ -173,7 +173,7 @@ class IsolationTests {
     List<Manifest> moved = ofProdWith(before).checked().objects();
 
     assertThat(moved)
-        .allMatch(each -> each.json().at("/metadata/namespace").asText().equals("own"));
+        .allMatch(each -> each.json().at("/metadata/namespace").asString("").equals("own"));
     assertThat(
             moved.stream()
                 .flatMap(each -> each.texts().stream())

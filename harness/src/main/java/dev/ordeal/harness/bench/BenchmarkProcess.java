@@ -1,6 +1,7 @@
 package dev.ordeal.harness.bench;
 
 import dev.ordeal.environments.ShutdownHook;
+import dev.ordeal.history.text.Json;
 import dev.ordeal.targetapi.installed.ProcessTree;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -90,7 +91,7 @@ public final class BenchmarkProcess implements AutoCloseable {
     program.addAll(List.of(store.toString(), result.toString()));
     program.addAll(limits.asArguments());
     run("the search", program, line -> {});
-    return SearchResult.JSON.readValue(result.toFile(), SearchResult.class);
+    return Json.checked(() -> SearchResult.JSON.readValue(result.toFile(), SearchResult.class));
   }
 
   private void run(List<String> options, Consumer<String> output)

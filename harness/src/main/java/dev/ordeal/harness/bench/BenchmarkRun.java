@@ -3,11 +3,12 @@ package dev.ordeal.harness.bench;
 import static dev.ordeal.history.text.Json.STORED_JSON;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.history.text.Json;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A stored run of benchmarks.
@@ -58,11 +59,11 @@ public record BenchmarkRun(
       @JsonProperty(required = true) List<List<Double>> rawData) {}
 
   /** Reads the text of JMH's JSON file. */
-  public static JsonNode results(String text) throws JsonProcessingException {
-    return STORED_JSON.readTree(text);
+  public static JsonNode results(String text) throws IOException {
+    return Json.checked(() -> STORED_JSON.readTree(text));
   }
 
   List<Result> parsedResults() {
-    return List.of(STORED_JSON.convertValue(results, Result[].class));
+    return List.of(Json.converted(() -> STORED_JSON.convertValue(results, Result[].class)));
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.harness.bench;
 
 import static dev.ordeal.history.text.Json.STORED_JSON;
 
+import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
@@ -51,7 +52,8 @@ public record BenchmarkStore(Path directory) {
   private static BenchmarkRun read(Path file) throws IOException {
     StoredFormat.BENCHMARK_RESULT.checkJson(file, "format");
     try {
-      BenchmarkRun run = STORED_JSON.readValue(file.toFile(), BenchmarkRun.class);
+      BenchmarkRun run =
+          Json.checked(() -> STORED_JSON.readValue(file.toFile(), BenchmarkRun.class));
       run.parsedResults(); // Checks them.
       return run;
     } catch (IOException | IllegalArgumentException e) {

@@ -1,13 +1,12 @@
 package dev.ordeal.harness.bench;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.ordeal.history.text.Json;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What one search of the benchmark has found.
@@ -19,7 +18,7 @@ import java.util.function.ToDoubleFunction;
  */
 public record SearchResult(long seed, long trials, double cpuSeconds, List<Found> failures) {
   /** Carries a result out of the process that searched. */
-  static final ObjectMapper JSON = Json.JSON.rebuild().addModule(new Jdk8Module()).build();
+  static final ObjectMapper JSON = Json.JSON;
 
   /**
    * A failure.

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.stack.ComposeService;
 import dev.ordeal.environments.stack.ComposeValues;
 import dev.ordeal.environments.stack.PortMapping;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** What {@code init} guesses about a service. */
 record DraftService(ComposeService service) {

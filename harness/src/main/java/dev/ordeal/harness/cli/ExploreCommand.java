@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.compose.NoTestsException;
 import dev.ordeal.environments.simulated.SimEnvironment;
@@ -9,6 +8,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.nightly.Shard;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.runner.SlowStartException;
@@ -374,10 +374,7 @@ final class ExploreCommand implements Callable<Integer> {
       }
       all.put("page", result.page().path().toString());
       lines.ifPresent(report -> all.put("lineCoverage", report));
-      out.print(
-          summary.withCommands(
-              JsonLine.of(all),
-              words -> new String(JsonStringEncoder.getInstance().quoteAsString(words))));
+      out.print(summary.withCommands(JsonLine.of(all), words -> LimitedJson.escaped(words)));
     }
     output.caveats(progress);
     output.end(summary);

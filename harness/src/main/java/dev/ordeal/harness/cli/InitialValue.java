@@ -1,10 +1,10 @@
 package dev.ordeal.harness.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.model.Begun;
 import dev.ordeal.model.Model;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 
 /**
  * The initial value of objects, as given by {@code --initial}.
@@ -28,7 +28,7 @@ record InitialValue(boolean known, Object value) {
               .build()
               .readValue(text, Object.class);
       return new InitialValue(true, value);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return new InitialValue(true, text);
     }
   }

@@ -2,10 +2,10 @@ package dev.ordeal.harness.cli;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import dev.ordeal.history.text.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.core.type.TypeReference;
 
 /** Writes the output of {@code --json} on one line. */
 final class JsonLine {

@@ -1,7 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.runner.registry.UserClassPath;
@@ -18,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Compares the machines of two runs, for a replay that has missed its trace or its failure. */
 final class MachineDifferences {
@@ -77,7 +77,7 @@ final class MachineDifferences {
     Optional<Architecture> named =
         ScenarioText.processor(text)
             .or(() ->
-                Stream.of(versions(trial).path("os").asText().split("[ ,]"))
+                Stream.of(versions(trial).path("os").asString("").split("[ ,]"))
                     .flatMap(word -> Architecture.named(word).stream())
                     .findFirst());
     Architecture then = named.orElse(Architecture.AMD64);
@@ -99,7 +99,7 @@ final class MachineDifferences {
 
   private static JsonNode versions(Path trial) {
     try {
-      return Json.JSON.readTree(trial.toFile()).path("versions");
+      return Json.checked(() -> Json.JSON.readTree(trial.toFile())).path("versions");
     } catch (IOException missingOrDamaged) {
       return MissingNode.getInstance();
     }

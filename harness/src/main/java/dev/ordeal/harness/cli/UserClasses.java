@@ -5,25 +5,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.zip.ZipException;
 
 /** Loads a user's classes, with the user's Jackson and Netty if they differ from Ordeal's. */
 final class UserClasses extends URLClassLoader {
-
-  /** The released classes, besides JsonHttp, whose signatures have Jackson's types. */
-  private static final Pattern WITH_JACKSON =
-      Pattern.compile(
-          "dev/ordeal/[a-z/]+/(LimitedJson|SdkAssertions|ComposeFile|BenchmarkRun|RunConfiguration|JsonFigure)");
 
   private final List<String> unshared = new ArrayList<>();
 
@@ -32,38 +20,14 @@ final class UserClasses extends URLClassLoader {
     for (Path entry : entries) {
       addURL(entry.toUri().toURL());
     }
-    if (differs("com/fasterxml/jackson/databind/cfg/PackageVersion.class")
-        // JsonHttp needs Jackson 2.10.
-        && findResource("com/fasterxml/jackson/databind/json/JsonMapper.class") != null
-        && !needOrdealsJackson(entries)) {
+    if (differs("tools/jackson/databind/cfg/PackageVersion.class")) {
       // JsonHttp returns Jackson's types to the client.
-      unshared.addAll(List.of("com.fasterxml.jackson.", JsonHttp.class.getName()));
+      unshared.addAll(
+          List.of("tools.jackson.", "com.fasterxml.jackson.", JsonHttp.class.getName()));
     }
     if (differs("META-INF/io.netty.versions.properties")) {
       unshared.add("io.netty.");
     }
-  }
-
-  private boolean needOrdealsJackson(List<Path> entries) throws IOException {
-    for (Path entry : entries) {
-      try (FileSystem jar =
-          entry.toString().endsWith(".jar") ? FileSystems.newFileSystem(entry) : null) {
-        Path root = jar == null ? entry.toRealPath() : jar.getPath("/");
-        try (Stream<Path> files = Files.walk(root)) {
-          for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
-            if (getParent().getResource(root.relativize(file).toString()) == null
-                && WITH_JACKSON
-                    .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
-                    .find()) {
-              return true;
-            }
-          }
-        }
-      } catch (ZipException notAJar) {
-        // A class loader ignores it too.
-      }
-    }
-    return false;
   }
 
   private boolean differs(String file) throws IOException {

@@ -5,7 +5,6 @@ import static dev.ordeal.history.text.Json.STORED_JSON;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.StoredFormat;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
 
 /** The content of {@code experiment.json}; see {@link ExperimentResult}. */
 public record ExperimentRecord(
@@ -91,9 +91,9 @@ public record ExperimentRecord(
   /**
    * Reads the text of an {@code experiment.json}.
    *
-   * @throws JsonProcessingException if it is not one
+   * @throws JacksonException if it is not one
    */
-  static ExperimentRecord read(String text) throws JsonProcessingException {
-    return STORED_JSON.readValue(text, ExperimentRecord.class);
+  static ExperimentRecord read(String text) throws JacksonException {
+    return Json.checked(() -> STORED_JSON.readValue(text, ExperimentRecord.class));
   }
 }

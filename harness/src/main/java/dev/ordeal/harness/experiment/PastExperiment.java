@@ -1,6 +1,5 @@
 package dev.ordeal.harness.experiment;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
 
 /**
  * An experiment in the run store, summarized from its {@code experiment.json}.
@@ -59,7 +59,7 @@ public record PastExperiment(
           Optional.ofNullable(record.outcome()),
           record.repetitions() == null ? 0 : record.repetitions().size(),
           Optional.empty());
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return unreadable(directory, "cannot be read: " + e.getOriginalMessage());
     } catch (IOException e) {
       return unreadable(directory, "cannot be read: " + e.getMessage());

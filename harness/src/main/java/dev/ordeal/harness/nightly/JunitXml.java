@@ -179,6 +179,7 @@ public final class JunitXml {
       int id)
       throws XMLStreamException {
     long nanos = search.millis() * 1_000_000;
+    List<FailureEntry> failures = search.distinctFailures();
     boolean isError =
         !search.errors().isEmpty()
             || !search.ended()
@@ -186,11 +187,13 @@ public final class JunitXml {
             || (search.outcome() == SearchRecord.Outcome.UNKNOWN
                 && search.count(State.NOT_CHECKED) == 0);
     beginSuite(xml, started, name, id, nanos);
-    attribute(xml, "tests", search.failures().size() + 1 + cells.size());
+    attribute(xml, "tests", failures.size() + 1 + cells.size());
     attribute(
         xml,
         "failures",
-        search.count(State.NEW) + search.count(State.BACK_AGAIN) + count(cells, "failure"));
+        failures.stream().filter(each -> each.state() == State.NEW).count()
+            + search.count(State.BACK_AGAIN)
+            + count(cells, "failure"));
     attribute(
         xml,
         "errors",
@@ -222,7 +225,7 @@ public final class JunitXml {
       }
       xml.writeEndElement();
     }
-    for (FailureEntry each : search.failures()) {
+    for (FailureEntry each : failures) {
       begin(xml, name, each.file().isEmpty() ? each.fileName() : each.file(), 0);
       String detail = each.line() + "\n" + each.scenario() + "\nto run it again: " + each.command();
       switch (each.state()) {

@@ -3,8 +3,6 @@ package dev.ordeal.harness.nightly;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
@@ -12,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The content of {@code night.json}: the results that later nightly runs compare theirs with.
@@ -119,7 +119,7 @@ record NightRecord(
     NightRecord night;
     try {
       night = JSON.readValue(text, NightRecord.class);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException(e.getOriginalMessage(), e);
     }
     if (night == null || night.version != VERSION) {

@@ -1,16 +1,15 @@
 package dev.ordeal.harness.nightly;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.ordeal.report.JsonFigure;
-import java.io.IOException;
 import java.util.OptionalDouble;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.module.SimpleModule;
 
 /** Binds an {@link OptionalDouble} to JSON in the form of {@link JsonFigure}. */
 final class OptionalNumbers {
@@ -22,18 +21,16 @@ final class OptionalNumbers {
         .addDeserializer(OptionalDouble.class, new Reader());
   }
 
-  private static final class Writer extends JsonSerializer<OptionalDouble> {
+  private static final class Writer extends ValueSerializer<OptionalDouble> {
     @Override
-    public void serialize(OptionalDouble value, JsonGenerator json, SerializerProvider provider)
-        throws IOException {
-      json.writeObject(JsonFigure.of(value));
+    public void serialize(OptionalDouble value, JsonGenerator json, SerializationContext provider) {
+      json.writePOJO(JsonFigure.of(value));
     }
   }
 
-  private static final class Reader extends JsonDeserializer<OptionalDouble> {
+  private static final class Reader extends ValueDeserializer<OptionalDouble> {
     @Override
-    public OptionalDouble deserialize(JsonParser json, DeserializationContext context)
-        throws IOException {
+    public OptionalDouble deserialize(JsonParser json, DeserializationContext context) {
       return JsonFigure.read(json.<JsonNode>readValueAsTree());
     }
 

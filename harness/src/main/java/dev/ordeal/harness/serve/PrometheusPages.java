@@ -2,8 +2,7 @@ package dev.ordeal.harness.serve;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.ordeal.history.text.Json;
 import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.RecordedHistory;
 import dev.ordeal.report.RunDirectory;
@@ -12,6 +11,8 @@ import dev.ordeal.report.RunSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Tells Prometheus about the trials that are running now: their nodes, and the faults in force. */
 final class PrometheusPages {
@@ -23,7 +24,7 @@ final class PrometheusPages {
     ArrayNode all = JSON.createArrayNode();
     for (RunDirectory run : running(runs)) {
       if (Files.exists(run.metricsTargets())) {
-        JsonNode nodes = JSON.readTree(run.metricsTargets().toFile());
+        JsonNode nodes = Json.checked(() -> JSON.readTree(run.metricsTargets().toFile()));
         nodes.forEach(all::add);
       }
     }

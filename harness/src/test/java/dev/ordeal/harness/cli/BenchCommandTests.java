@@ -2,8 +2,6 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.report.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Holds {@code ordeal bench} to its table of kept figures and its refusals. That it measures at all
@@ -108,11 +108,11 @@ class BenchCommandTests {
     JsonNode json = new JsonMapper().readTree(bench("--trend", "--json", "A").out());
 
     JsonNode runs = json.at("/trends/0/runs");
-    assertThat(json.at("/trends/0/benchmark").asText()).isEqualTo("A.calls");
-    assertThat(json.at("/trends/0/parameters").asText()).isEqualTo("clients=10");
+    assertThat(json.at("/trends/0/benchmark").asString("")).isEqualTo("A.calls");
+    assertThat(json.at("/trends/0/parameters").asString("")).isEqualTo("clients=10");
     assertThat(runs).hasSize(6);
-    assertThat(runs.path(4).path("judgement").asText()).isEqualTo("slower");
-    assertThat(runs.path(4).path("ratio").asDouble()).isBetween(0.4, 0.5);
+    assertThat(runs.path(4).path("judgement").asString("")).isEqualTo("slower");
+    assertThat(runs.path(4).path("ratio").asDouble(0)).isBetween(0.4, 0.5);
   }
 
   @Test

@@ -3,8 +3,6 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.testing.RecordedHistories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Holds {@code ordeal check} to what recorded histories of every format are known to be. */
 class CheckCommandTests {
@@ -87,9 +87,9 @@ class CheckCommandTests {
     Map<String, String> found = new TreeMap<>();
     for (String line : json.out().lines().toList()) {
       JsonNode verdict = JsonMapper.builder().build().readTree(line);
-      found.put(verdict.get("file").textValue(), verdict.get("verdict").textValue());
+      found.put(verdict.get("file").stringValue(null), verdict.get("verdict").stringValue(null));
       if (verdict.get("operations").intValue() > 0) {
-        assertThat(verdict.get("failedCas").textValue()).isEqualTo("observe");
+        assertThat(verdict.get("failedCas").stringValue(null)).isEqualTo("observe");
       }
     }
     assertThat(expected).hasSize(103);
@@ -349,10 +349,13 @@ class CheckCommandTests {
     for (String line : result.out().lines().toList()) {
       lines.add(JsonMapper.builder().build().readTree(line));
     }
-    assertThat(lines).extracting(l -> l.get("file").asText()).containsExactly(broken, gone, good);
+    assertThat(lines)
+        .extracting(l -> l.get("file").asString(""))
+        .containsExactly(broken, gone, good);
     assertThat(lines).extracting(l -> l.has("verdict")).containsExactly(false, false, true);
     assertThat(result.err().lines().map(line -> line.replaceFirst("ordeal: ", "")))
-        .containsExactly(lines.get(0).get("error").asText(), lines.get(1).get("error").asText());
+        .containsExactly(
+            lines.get(0).get("error").asString(""), lines.get(1).get("error").asString(""));
     assertThat(result.exitCode()).isEqualTo(254);
   }
 

@@ -2,7 +2,6 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.JsonHttp;
 import dev.ordeal.harness.target.Target;
 import java.io.IOException;
@@ -14,11 +13,12 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** Whose libraries the classes of {@code --classpath} see in Ordeal's JVM. */
 class ClassPathOptionTests {
 
-  private static final String JACKSON = "com.fasterxml.jackson.databind.cfg.PackageVersion";
+  private static final String JACKSON = "tools.jackson.databind.cfg.PackageVersion";
 
   @TempDir private Path classes;
 
@@ -50,7 +50,7 @@ class ClassPathOptionTests {
   @Test
   void another_jackson_comes_first_also_for_json_http() throws Exception {
     addClass(JACKSON);
-    addClass("com.fasterxml.jackson.databind.json.JsonMapper");
+    addClass("tools.jackson.databind.json.JsonMapper");
     addClass(JsonHttp.class.getName());
     ClassLoader loader = loader();
 
@@ -62,15 +62,6 @@ class ClassPathOptionTests {
                 .getReturnType())
         .isSameAs(loader.loadClass(JsonNode.class.getName()));
     assertThat(loader.loadClass(Target.class.getName())).isSameAs(Target.class);
-  }
-
-  @Test
-  void a_plug_in_that_gives_jackson_objects_to_a_released_class_keeps_ordeals() throws Exception {
-    addClass(JACKSON);
-    addClass("com.fasterxml.jackson.databind.json.JsonMapper");
-    compile("class PlugIn { Object figure = dev.ordeal.report.JsonFigure.read(null); }");
-
-    assertThat(loader().loadClass(JsonNode.class.getName())).isSameAs(JsonNode.class);
   }
 
   @Test

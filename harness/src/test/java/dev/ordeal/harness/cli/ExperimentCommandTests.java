@@ -3,8 +3,6 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Whole experiments in the simulated world. */
 @Tag("commands")
@@ -71,8 +71,8 @@ class ExperimentCommandTests {
     Result again = run(LEADER_LOSS.formatted("", "1ms"), "--json");
 
     assertThat(again.exitCode()).isEqualTo(1);
-    assertThat(first.path("outcome").asText()).isEqualTo("refuted");
-    assertThat(first.path("conditions").path(3).path("outcome").asText()).isEqualTo("refuted");
+    assertThat(first.path("outcome").asString("")).isEqualTo("refuted");
+    assertThat(first.path("conditions").path(3).path("outcome").asString("")).isEqualTo("refuted");
     assertThat(json(again).path("conditions")).isEqualTo(first.path("conditions"));
     assertThat(
             json(run(LEADER_LOSS.formatted("", "1ms"), "--json", "--seed", "4")).path("conditions"))
@@ -84,7 +84,7 @@ class ExperimentCommandTests {
       throws Exception {
     Result result = run(LEADER_LOSS.formatted("", "2s"), "--json");
     JsonNode repetition = json(result).path("repetitions").path(0);
-    Path run = Path.of(repetition.path("directory").asText());
+    Path run = Path.of(repetition.path("directory").asString(""));
     List<String> nemesis =
         Files.readAllLines(run.resolve("history.jsonl")).stream()
             .filter(line -> line.contains("\"nemesis\""))

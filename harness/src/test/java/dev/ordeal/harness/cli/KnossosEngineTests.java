@@ -2,8 +2,6 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.check.knossos.KnossosAlgorithm;
 import dev.ordeal.check.knossos.KnossosClassPath;
 import dev.ordeal.testing.Needs;
@@ -17,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Asks for Knossos on the command line: where it is missing, and where it is not. */
 @Tag("checkers")
@@ -133,8 +133,8 @@ class KnossosEngineTests {
 
     assertThat(valid.err()).isEmpty();
     JsonNode json = JsonMapper.builder().build().readTree(valid.out());
-    assertThat(json.get("verdict").asText()).isEqualTo("valid");
-    assertThat(json.get("engine").asText()).isEqualTo("knossos competition");
+    assertThat(json.get("verdict").asString("")).isEqualTo("valid");
+    assertThat(json.get("engine").asString("")).isEqualTo("knossos competition");
     assertThat(valid.exitCode()).isZero();
 
     String stale = VALID.replace(":f :read :value 1", ":f :read :value 2");

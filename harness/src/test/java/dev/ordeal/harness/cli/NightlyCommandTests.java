@@ -3,8 +3,6 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Whole nights in the simulated world. */
 @Tag("commands")
@@ -226,7 +226,7 @@ class NightlyCommandTests {
           nights.filter(each -> each.getFileName().toString().contains("T")).toList()) {
         Path record = night.resolve("night.json");
         JsonNode json = JsonMapper.builder().build().readTree(record.toFile());
-        String rate = json.at("/trials/0/okPerSecond").asText();
+        String rate = json.at("/trials/0/okPerSecond").asString("");
         Files.writeString(record, Files.readString(record).replace(rate, "9999.5"));
       }
     }

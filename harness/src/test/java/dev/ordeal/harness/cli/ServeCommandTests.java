@@ -2,8 +2,6 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.serve.RunStoreServer;
 import dev.ordeal.testing.HeadlessBrowser;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Serves a store by a real process, until Ctrl-C, and what real commands left in one. */
 @Tag("commands")
@@ -95,19 +95,19 @@ class ServeCommandTests {
           new JsonMapper().readTree(page(home.resolve("api/runs?sort=started&order=up")));
       assertThat(runs.path("runs")).hasSize(4);
       JsonNode first = runs.path("runs").path(0);
-      assertThat(first.path("name").asText()).isEqualTo("real");
-      assertThat(first.path("verdict").asText()).isEqualTo("valid");
-      assertThat(first.path("okPerSecond").asDouble()).isPositive();
-      assertThat(first.path("recoverySeconds").asDouble()).isPositive();
+      assertThat(first.path("name").asString("")).isEqualTo("real");
+      assertThat(first.path("verdict").asString("")).isEqualTo("valid");
+      assertThat(first.path("okPerSecond").asDouble(0)).isPositive();
+      assertThat(first.path("recoverySeconds").asDouble(0)).isPositive();
       assertThat(first.path("troubles")).isEmpty();
       JsonNode last = runs.path("runs").path(3);
       assertThat(
               page(
                   home.resolve(
                       "compare?run="
-                          + first.path("run").asText()
+                          + first.path("run").asString("")
                           + "&run="
-                          + last.path("run").asText())))
+                          + last.path("run").asString(""))))
           .contains("Duration", "Nemesis");
       assertThat(page(home.resolve("nights")))
           .contains("paxos register kill:leader sim", "1 valid")
@@ -115,7 +115,7 @@ class ServeCommandTests {
       assertThat(page(home.resolve("experiments"))).contains("It answers.", "passed");
       assertThat(page(home.resolve("store/nights/real-night/latest/index.html")))
           .contains("<h1 id=\"verdict\">Valid</h1>");
-      reportDraws(home, first.path("run").asText());
+      reportDraws(home, first.path("run").asString(""));
     }
   }
 
@@ -125,13 +125,14 @@ class ServeCommandTests {
       chrome.open(
           home.resolve("store/" + run + "/report.html"),
           "document.documentElement.dataset.operations");
-      assertThat(chrome.evaluate("self.origin").asText()).isEqualTo("null");
-      assertThat(chrome.evaluate("document.documentElement.dataset.plots").asText()).isEqualTo("2");
+      assertThat(chrome.evaluate("self.origin").asString("")).isEqualTo("null");
+      assertThat(chrome.evaluate("document.documentElement.dataset.plots").asString(""))
+          .isEqualTo("2");
       assertThat(chrome.canvases().get(1)).as("blank canvases").isZero();
       assertThat(
               chrome
                   .evaluate("fetch('/api/runs').then(function () { return 'read'; }, String)")
-                  .asText())
+                  .asString(""))
           .startsWith("TypeError");
       chrome.click("#files a[href$='trial.json']");
       HeadlessBrowser.await(
@@ -139,7 +140,7 @@ class ServeCommandTests {
           () ->
               chrome
                   .evaluate("(document.body || {}).textContent || ''")
-                  .asText()
+                  .asString("")
                   .contains("\"seed\" : 1"));
     }
   }

@@ -3,9 +3,6 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.Trace;
 import dev.ordeal.environments.simulated.SimEnvironment;
 import dev.ordeal.harness.experiment.ConditionResult;
@@ -42,6 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Opens what the releases stored, and finds all of it there. */
 class StoredFilesTests {
@@ -97,6 +97,8 @@ class StoredFilesTests {
         .properties()
         .forEach(field -> plan.put(field.getKey(), field.getValue()));
     JsonNode today = JSON.readTree(written);
+    // These settings came later, and have their defaults.
+    today.withObject("/workload/options").remove(List.of("deletes", "overwrites", "value-bytes"));
     assertThat(plan)
         .hasSize(17)
         .allSatisfy((name, value) -> assertThat(today.get(name)).as(name).isEqualTo(value));

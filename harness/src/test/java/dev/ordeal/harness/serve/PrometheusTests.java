@@ -2,8 +2,6 @@ package dev.ordeal.harness.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.cli.OrdealJvm;
 import dev.ordeal.testing.Needs;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the real Prometheus with the files of the folder {@code ops}. */
 @Tag("commands")
@@ -110,7 +110,7 @@ class PrometheusTests {
             assertThat(trial.isAlive()).as("the trial runs: %s", output("trial")).isTrue();
             unanswered.removeIf(query -> !ask(port, query).isEmpty());
             ask(port, "ALERTS{alertstate=\"firing\"}")
-                .forEach(alert -> expected.remove(alert.at("/metric/alertname").asText()));
+                .forEach(alert -> expected.remove(alert.at("/metric/alertname").asString("")));
             return unanswered.isEmpty() && expected.isEmpty();
           });
 
@@ -162,7 +162,7 @@ class PrometheusTests {
   /** Returns the queries of all panels and annotations, with values for Grafana's variables. */
   private static List<String> dashboardQueries() throws IOException {
     JsonNode dashboard = JSON.readTree(OPS.resolve("grafana/dashboards/ordeal.json").toFile());
-    List<String> queries = dashboard.findValuesAsText("expr");
+    List<String> queries = dashboard.findValuesAsString("expr");
     assertThat(queries).hasSizeGreaterThan(10).anyMatch(query -> query.contains("ordeal_fault"));
     return queries.stream()
         .map(query -> query.replace("$__rate_interval", "1m").replace("$trial", ".*"))

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunLock;
 import dev.ordeal.report.RunStore;
@@ -33,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Requests the pages of a run store and checks their texts. */
 class RunStoreServerTests {
@@ -75,7 +75,7 @@ class RunStoreServerTests {
   }
 
   private List<String> values(String query, String field) throws IOException {
-    return runs(query).stream().map(run -> run.path(field).asText()).toList();
+    return runs(query).stream().map(run -> run.path(field).asString("")).toList();
   }
 
   @Test
@@ -136,7 +136,7 @@ class RunStoreServerTests {
         .contains("last written ");
     Map<String, String> verdicts = new TreeMap<>();
     for (JsonNode run : runs("")) {
-      verdicts.put(run.path("name").asText(), run.path("verdict").asText());
+      verdicts.put(run.path("name").asString(""), run.path("verdict").asString(""));
     }
     assertThat(verdicts)
         .containsEntry("truncated", "damaged")
@@ -240,7 +240,7 @@ class RunStoreServerTests {
           Map.of("okRate", "ok", "okPerSecond", "throughput").getOrDefault(field, "checker");
       assertThat(
               runs("?sort=" + column + "&order=up").stream()
-                  .map(run -> run.path(field).asDouble())
+                  .map(run -> run.path(field).asDouble(0))
                   .toList())
           .as(column)
           .isSorted();

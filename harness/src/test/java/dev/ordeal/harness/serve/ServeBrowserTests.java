@@ -51,7 +51,7 @@ class ServeBrowserTests {
           String what = page.getKey() + "-" + screen.name().toLowerCase(Locale.ROOT);
           chrome.picture(what);
           assertThat(chrome.sticksOut()).as("what sticks out of " + what).isZero();
-          assertThat(chrome.evaluate("!!document.documentElement.dataset.owned").asBoolean())
+          assertThat(chrome.evaluate("!!document.documentElement.dataset.owned").asBoolean(false))
               .as(what)
               .isFalse();
           // The browser itself complains of what is not there.
@@ -69,7 +69,7 @@ class ServeBrowserTests {
       chrome.open(home.resolve("nights"), "document.documentElement.dataset.plots === '4'");
       chrome.picture(dark ? "nights-dark" : "nights-light");
       assertThat(chrome.canvases()).as("canvases, and how many are blank").containsExactly(4, 0);
-      assertThat(chrome.evaluate("document.documentElement.dataset.scriptErrors").asText())
+      assertThat(chrome.evaluate("document.documentElement.dataset.scriptErrors").asString(""))
           .isEqualTo("0");
       chrome.open(home, "document.querySelector('.runs')");
       chrome.picture(dark ? "list-dark" : "list-light");
@@ -83,15 +83,16 @@ class ServeBrowserTests {
     chrome.click(".filters button");
     HeadlessBrowser.await(
         "what was searched",
-        () -> chrome.evaluate("document.location.search").asText().contains("q=trial-3+queue"));
+        () -> chrome.evaluate("document.location.search").asString("").contains("q=trial-3+queue"));
     HeadlessBrowser.await(
-        "the list", () -> chrome.evaluate("!!document.querySelector('.runs tbody')").asBoolean());
+        "the list",
+        () -> chrome.evaluate("!!document.querySelector('.runs tbody')").asBoolean(false));
     assertThat(
             chrome
                 .evaluate(
                     "Array.from(document.querySelectorAll('.runs tbody th a'))"
                         + ".every(function (a) { return a.textContent === 'trial-3'; })")
-                .asBoolean())
+                .asBoolean(false))
         .isTrue();
     chrome.click(".runs tr:nth-child(1) .selection input");
     chrome.click(".runs tr:nth-child(2) .selection input");
@@ -103,8 +104,8 @@ class ServeBrowserTests {
                 .evaluate(
                     "document.readyState === 'complete' && document.title === 'Compare runs ·"
                         + " Ordeal'")
-                .asBoolean());
-    assertThat(chrome.evaluate("document.querySelectorAll('#figures tbody tr').length").asInt())
+                .asBoolean(false));
+    assertThat(chrome.evaluate("document.querySelectorAll('#figures tbody tr').length").asInt(0))
         .isEqualTo(12);
   }
 }

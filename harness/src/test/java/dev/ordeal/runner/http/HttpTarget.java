@@ -1,7 +1,5 @@
 package dev.ordeal.runner.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.JsonHttp;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Registers in the memory of the JDK's HTTP server, asked by {@link JsonHttp}. */
 public class HttpTarget implements Target {
@@ -60,7 +60,7 @@ public class HttpTarget implements Target {
 
       @Override
       protected String read(JsonHttp http, String key) throws Exception {
-        return http.get("/" + key).textValue();
+        return http.get("/" + key).stringValue(null);
       }
 
       @Override
@@ -72,7 +72,7 @@ public class HttpTarget implements Target {
       protected boolean compareAndSet(JsonHttp http, String key, String expected, String text)
           throws Exception {
         return Objects.equals(
-            expected, http.post("/" + key, Arrays.asList(text, expected)).textValue());
+            expected, http.post("/" + key, Arrays.asList(text, expected)).stringValue(null));
       }
     };
   }
@@ -88,9 +88,10 @@ public class HttpTarget implements Target {
           String key = exchange.getRequestURI().getPath().substring(1);
           JsonNode body = json.readTree(exchange.getRequestBody());
           String former = values.get(key);
-          boolean matches = body.size() == 2 && Objects.equals(former, body.get(1).textValue());
+          boolean matches =
+              body.size() == 2 && Objects.equals(former, body.get(1).stringValue(null));
           if (!key.isEmpty() && (body.size() == 1 || matches)) {
-            values.put(key, body.get(0).textValue());
+            values.put(key, body.get(0).stringValue(null));
           }
           byte[] answer = json.writeValueAsBytes(former);
           exchange.sendResponseHeaders(200, answer.length);

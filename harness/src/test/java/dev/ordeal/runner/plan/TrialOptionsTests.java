@@ -3,8 +3,6 @@ package dev.ordeal.runner.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.runner.registry.Registry;
@@ -25,6 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Every option of a trial is known wherever trials are written down. */
 class TrialOptionsTests {
@@ -140,8 +140,8 @@ class TrialOptionsTests {
               .readTree(Files.readString(Path.of("../docs/schema/" + schema + ".schema.json")));
       List<String> known = new ArrayList<>();
       json.at(schema.equals("nightly") ? "/$defs/trial/properties" : "/properties/trial/properties")
-          .fieldNames()
-          .forEachRemaining(known::add);
+          .propertyNames()
+          .forEach(known::add);
       List<String> options = new ArrayList<>(TrialOptions.ofFiles());
       if (schema.equals("experiment")) {
         options.remove("interval"); // The schedule says when faults begin.

@@ -2,10 +2,6 @@ package dev.ordeal.targetapi.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -17,6 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Holds a published schema against the reader of the same files: both must take or refuse every one
@@ -124,7 +124,7 @@ public final class SchemaCase {
     JsonNode place = places.get(random.nextInt(places.size()));
     if (place instanceof ObjectNode object) {
       List<String> names = new ArrayList<>();
-      object.fieldNames().forEachRemaining(names::add);
+      object.propertyNames().forEach(names::add);
       String name =
           names.isEmpty() || random.nextInt(10) == 0
               ? "surprise"
@@ -150,7 +150,7 @@ public final class SchemaCase {
   }
 
   private static void collect(JsonNode node, List<JsonNode> places) {
-    if (node.isContainerNode()) {
+    if (node.isContainer()) {
       places.add(node);
       node.forEach(child -> collect(child, places));
     }

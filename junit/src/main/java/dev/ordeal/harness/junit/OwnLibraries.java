@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 final class OwnLibraries extends URLClassLoader {
   static final List<String> ARTIFACTS =
       List.of(
-          "com.fasterxml.jackson.core:jackson-databind:2.23.1",
-          "com.fasterxml.jackson.core:jackson-core:2.23.1",
+          "tools.jackson.core:jackson-databind:3.3.0",
+          "tools.jackson.core:jackson-core:3.3.0",
           "com.fasterxml.jackson.core:jackson-annotations:2.23",
           "de.siegmar:fastcsv:4.4.1",
           "gg.jte:jte-runtime:3.2.5",
@@ -40,6 +40,8 @@ final class OwnLibraries extends URLClassLoader {
   static List<String> replaced() {
     return ClassPath.ofThisProgram().files().stream()
         .map(each -> String.valueOf(each.getFileName()))
+        // Jackson 2 has other packages, and stands beside Jackson 3.
+        .filter(jar -> !jar.matches("jackson-(core|databind)-2\\..*"))
         .filter(jar ->
             ARTIFACTS.stream()
                 .map(each -> each.split(":", 3))
@@ -48,13 +50,19 @@ final class OwnLibraries extends URLClassLoader {
         .toList();
   }
 
+  /** Spring Boot 4 has Jackson 3.1, which is known to work. Ordeal's needs the annotations 2.22. */
+  private static boolean fit(List<String> jars) {
+    boolean hasOwnJackson = jars.stream().anyMatch(jar -> jar.startsWith("jackson-databind-"));
+    String annotations = hasOwnJackson ? "2\\..*" : "2\\.(2[2-9]|[3-9]\\d)\\..*";
+    return jars.stream()
+        .allMatch(jar ->
+            jar.matches("jackson-(core|databind)-3\\.[1-9].*|jackson-annotations-" + annotations));
+  }
+
   /** Returns the loader for a search. */
   static synchronized ClassLoader loader() {
     if (chosen.isEmpty()) {
-      // Spring Boot 3.5 has Jackson 2.19, which is known to work.
-      boolean fits =
-          replaced().stream().allMatch(jar -> jar.matches("jackson-[a-z]+-2\\.(19|[2-9]\\d)\\..*"));
-      chosen = Optional.of(fits ? OwnLibraries.class.getClassLoader() : fetched());
+      chosen = Optional.of(fit(replaced()) ? OwnLibraries.class.getClassLoader() : fetched());
     }
     return chosen.get();
   }

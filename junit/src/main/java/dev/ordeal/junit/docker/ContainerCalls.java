@@ -1,7 +1,5 @@
 package dev.ordeal.junit.docker;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.simulated.image.ImageConfig;
 import dev.ordeal.environments.simulated.jvm.ContainerNode;
 import dev.ordeal.simulator.linux.Exec;
@@ -12,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Answers the calls about an existing container, and about the commands that run in it. */
 final class ContainerCalls {
@@ -106,7 +106,7 @@ final class ContainerCalls {
 
   private EngineResponse createCommand(TestContainer container, JsonNode settings) {
     for (String key : List.of("AttachStdin", "Privileged", "Tty")) {
-      if (settings.path(key).asBoolean()) {
+      if (settings.path(key).asBoolean(false)) {
         container
             .node()
             .linux()

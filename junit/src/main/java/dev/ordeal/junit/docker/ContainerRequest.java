@@ -3,8 +3,6 @@ package dev.ordeal.junit.docker;
 import static dev.ordeal.environments.simulated.image.ImageConfig.text;
 import static dev.ordeal.environments.simulated.image.ImageConfig.texts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.simulated.container.ContainerDefinition;
 import dev.ordeal.environments.simulated.container.ContainerSetting;
 import dev.ordeal.environments.simulated.container.ContainerSpec;
@@ -30,13 +28,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The settings with which a test creates a container, in the form of the Engine API. */
 record ContainerRequest(JsonNode json) {
   static final String BRIDGE = "bridge";
 
   String image() {
-    return json.path("Image").asText();
+    return json.path("Image").asString("");
   }
 
   JsonNode host() {
@@ -44,14 +44,14 @@ record ContainerRequest(JsonNode json) {
   }
 
   List<String> origin() {
-    return json.path("Labels").path(EngineRequest.ORIGIN).asText().lines().toList();
+    return json.path("Labels").path(EngineRequest.ORIGIN).asString("").lines().toList();
   }
 
   /** Refuses what cannot be simulated, and returns notes on what differs from Docker. */
   List<String> check() throws Unsupported {
     SettingsCheck check = new SettingsCheck(ContainerSetting.Format.ENGINE);
     List<String> refused = new ArrayList<>(check.ofContainer(host()));
-    refused.addAll(check.ofContainer(json.<ObjectNode>deepCopy().without("HostConfig")));
+    refused.addAll(check.ofContainer(((ObjectNode) json.deepCopy()).without("HostConfig")));
     refuseIf(!refused.isEmpty(), "The setting " + String.join(" and ", refused));
     check.ofMounts(mounts());
     for (Map.Entry<String, JsonNode> port : host().path("PortBindings").properties()) {
@@ -85,7 +85,7 @@ record ContainerRequest(JsonNode json) {
   /** Returns the host's port for each port of the container that is to be mapped. */
   SortedMap<Integer, Integer> ports(ImageConfig image, Supplier<Integer> freePort) {
     SortedMap<Integer, String> asked = new TreeMap<>();
-    if (host().path("PublishAllPorts").asBoolean()) {
+    if (host().path("PublishAllPorts").asBoolean(false)) {
       image.exposedPorts().forEach(port -> asked.put(port, ""));
     }
     host()
@@ -139,8 +139,8 @@ record ContainerRequest(JsonNode json) {
             .folder(own.workingFolder())
             .stopSignal(own.stopSignal())
             .hostName(hostName())
-            .readOnly(host().path("ReadonlyRootfs").asBoolean())
-            .init(host().path("Init").asBoolean())
+            .readOnly(host().path("ReadonlyRootfs").asBoolean(false))
+            .init(host().path("Init").asBoolean(false))
             .health(health())
             .options(options());
     for (String variable : texts(json.path("Env"))) {
@@ -156,29 +156,31 @@ record ContainerRequest(JsonNode json) {
     JsonNode check = json.path("Healthcheck");
     Function<String, Optional<Duration>> time =
         key ->
-            Optional.of(check.path(key).asLong()).filter(nanos -> nanos > 0).map(Duration::ofNanos);
+            Optional.of(check.path(key).asLong(0))
+                .filter(nanos -> nanos > 0)
+                .map(Duration::ofNanos);
     return new HealthOverride(
         texts(check.path("Test")),
         time.apply("Interval"),
         time.apply("Timeout"),
         time.apply("StartPeriod"),
         time.apply("StartInterval"),
-        Optional.of(check.path("Retries").asInt()).filter(retries -> retries > 0));
+        Optional.of(check.path("Retries").asInt(0)).filter(retries -> retries > 0));
   }
 
   private ContainerOptions options() {
     Map<Ulimit, Ulimit.Limit> limits = new TreeMap<>();
     for (JsonNode limit : host().path("Ulimits")) {
       limits.put(
-          ContainerDefinition.ulimit(limit.path("Name").asText()),
-          new Ulimit.Limit(limit.path("Soft").asLong(), limit.path("Hard").asLong()));
+          ContainerDefinition.ulimit(limit.path("Name").asString("")),
+          new Ulimit.Limit(limit.path("Soft").asLong(0), limit.path("Hard").asLong(0)));
     }
     return new ContainerOptions(
         texts(host().path("GroupAdd")),
         limits,
         text(json.path("Domainname")),
-        json.path("Tty").asBoolean(),
-        json.path("OpenStdin").asBoolean());
+        json.path("Tty").asBoolean(false),
+        json.path("OpenStdin").asBoolean(false));
   }
 
   boolean mountsVolume(String name) {
@@ -201,7 +203,7 @@ record ContainerRequest(JsonNode json) {
         .path("Tmpfs")
         .properties()
         .forEach(each ->
-            mounts.put(each.getKey(), new MountSource.InMemory(each.getValue().asText(""))));
+            mounts.put(each.getKey(), new MountSource.InMemory(each.getValue().asString(""))));
     return mounts;
   }
 }

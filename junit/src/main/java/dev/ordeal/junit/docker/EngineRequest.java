@@ -1,12 +1,12 @@
 package dev.ordeal.junit.docker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** A call of the Engine API. */
 @SuppressWarnings("ArrayRecordComponent") // Requests are never compared.
@@ -31,7 +31,7 @@ public record EngineRequest(String method, String address, byte[] body) {
   }
 
   JsonNode json() throws IOException {
-    return Json.JSON.readTree(body);
+    return Json.checked(() -> Json.JSON.readTree(body));
   }
 
   private static String decoded(String text) {

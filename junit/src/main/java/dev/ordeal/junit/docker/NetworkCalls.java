@@ -1,7 +1,5 @@
 package dev.ordeal.junit.docker;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.simulated.container.ContainerSetting;
 import dev.ordeal.environments.simulated.container.SettingsCheck;
 import java.util.List;
@@ -10,6 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Answers the calls about networks. The name of a network is its id too. */
 final class NetworkCalls {
@@ -24,7 +24,7 @@ final class NetworkCalls {
   }
 
   EngineResponse create(JsonNode settings) throws Unsupported {
-    String name = settings.path("Name").asText();
+    String name = settings.path("Name").asString("");
     SettingsCheck check = new SettingsCheck(ContainerSetting.Format.ENGINE);
     List<String> refused = check.ofDefinition("networks", name, settings);
     if (!refused.isEmpty()) {
@@ -59,7 +59,7 @@ final class NetworkCalls {
     if (request.path("EndpointConfig").hasNonNull("IPAMConfig")) {
       throw new Unsupported("A fixed address in a second network");
     }
-    String reference = request.path("Container").asText();
+    String reference = request.path("Container").asString("");
     Optional<TestContainer> container =
         containers.get().filter(each -> each.isCalled(reference)).findFirst();
     if (container.isEmpty()) {
@@ -72,7 +72,11 @@ final class NetworkCalls {
         .get()
         .connect(
             name,
-            request.at("/EndpointConfig/Aliases").valueStream().map(JsonNode::asText).toList());
+            request
+                .at("/EndpointConfig/Aliases")
+                .valueStream()
+                .map(node -> node.asString(""))
+                .toList());
     notes(name).forEach(container.get().node().linux()::note);
     return EngineResponse.DONE;
   }

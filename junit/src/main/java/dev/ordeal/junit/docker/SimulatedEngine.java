@@ -1,6 +1,5 @@
 package dev.ordeal.junit.docker;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.docker.cluster.ImageFetcher;
 import dev.ordeal.environments.simulated.container.Volumes;
@@ -23,6 +22,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The container engine of one run of a test. It gets images from the real one, and nothing else.

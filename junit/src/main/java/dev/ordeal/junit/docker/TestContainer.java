@@ -1,6 +1,5 @@
 package dev.ordeal.junit.docker;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.simulated.container.ContainerSpec;
 import dev.ordeal.environments.simulated.container.ContainerTarget;
 import dev.ordeal.environments.simulated.container.Volumes;
@@ -23,6 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A container that a test has created, as the target of its node. */
 public final class TestContainer implements ContainerTarget {

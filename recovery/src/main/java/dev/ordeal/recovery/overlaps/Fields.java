@@ -2,7 +2,6 @@ package dev.ordeal.recovery.overlaps;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Reads a body of JSON or of a form as values by their paths, such as {@code notes[].title}. */
 final class Fields {
@@ -34,11 +34,11 @@ final class Fields {
    */
   static Optional<SortedMap<String, List<String>>> ofJson(String body) {
     try {
-      JsonNode root = Json.JSON.readTree(body.getBytes(ISO_8859_1));
+      JsonNode root = Json.checked(() -> Json.JSON.readTree(body.getBytes(ISO_8859_1)));
       SortedMap<String, List<String>> all = new TreeMap<>();
       add(all, "", root);
       all.values().forEach(Collections::sort);
-      return Optional.of(all).filter(any -> root.isContainerNode());
+      return Optional.of(all).filter(any -> root.isContainer());
     } catch (IOException noJson) {
       return Optional.empty();
     }
@@ -53,7 +53,7 @@ final class Fields {
       put(all, path + "[].length", Integer.toString(node.size()));
       node.forEach(item -> add(all, path + "[]", item));
     } else {
-      put(all, path, node.asText());
+      put(all, path, node.asString(""));
     }
   }
 

@@ -1,17 +1,18 @@
 package dev.ordeal.check.proof;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The content of a witness file, not verified yet. It uses arrays because boxed numbers would take
@@ -30,7 +31,7 @@ record Proof(
     @JsonProperty("known") int[] known) {
   private static final String FORMAT = "ordeal-witness-1";
   private static final ObjectReader READER =
-      JsonMapper.builder()
+      JsonMapper.builderWithJackson2Defaults()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           // Reject a file that another parser might read differently.
@@ -71,7 +72,9 @@ record Proof(
   static <T> T read(Path file, Class<T> form) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return READER.forType(form).readValue(in);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
       throw new IOException(file + " is no witness: " + e.getOriginalMessage(), e);
     }
   }

@@ -1,15 +1,16 @@
 package dev.ordeal.check.proof;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * The content of a witness file about transactions, not verified yet. Transactions are named by the
@@ -48,20 +49,20 @@ record TransactionWitness(
   /** Returns whether a file says that it is such a witness. */
   static boolean isOne(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file);
-        JsonParser json = new JsonFactory().createParser(in)) {
+        JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), in)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
         return false;
       }
-      while (json.nextToken() == JsonToken.FIELD_NAME) {
+      while (json.nextToken() == JsonToken.PROPERTY_NAME) {
         boolean format = json.currentName().equals("format");
         json.nextToken();
         if (format) {
-          return FORMAT.equals(json.getText());
+          return FORMAT.equals(json.getString());
         }
         json.skipChildren();
       }
       return false;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return false;
     }
   }

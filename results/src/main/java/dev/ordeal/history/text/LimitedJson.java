@@ -1,10 +1,11 @@
 package dev.ordeal.history.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.json.JsonFactory;
 
 /** Makes Jackson keep the {@link Limits}, and puts its errors into words for users. */
 public final class LimitedJson {
@@ -28,7 +29,7 @@ public final class LimitedJson {
   }
 
   /** Returns the limit that such a parser has met, if that is the error. */
-  public static Optional<String> exceeded(JsonProcessingException e) {
+  public static Optional<String> exceeded(JacksonException e) {
     if (problem(e).startsWith("Document nesting depth")) {
       return Optional.of(Limits.TOO_DEEP);
     }
@@ -38,7 +39,14 @@ public final class LimitedJson {
   }
 
   /** Returns what is wrong, without the names of Jackson's settings. */
-  public static String problem(JsonProcessingException e) {
+  public static String problem(JacksonException e) {
     return DETAILS.matcher(String.valueOf(e.getOriginalMessage())).replaceFirst("");
+  }
+
+  /** Returns a text as it stands between the quotes of a string in JSON. */
+  public static String escaped(String text) {
+    StringBuilder escaped = new StringBuilder();
+    JsonStringEncoder.getInstance().quoteAsString(text, escaped);
+    return escaped.toString();
   }
 }

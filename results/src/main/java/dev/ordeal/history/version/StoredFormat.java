@@ -1,8 +1,5 @@
 package dev.ordeal.history.version;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.ordeal.history.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +7,11 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * A format that Ordeal stores and reads again; {@code docs/project/compatibility.md} lists their
@@ -127,19 +129,19 @@ public enum StoredFormat {
       return Optional.empty();
     }
     try (InputStream in = Files.newInputStream(file);
-        JsonParser json = new JsonFactory().createParser(in)) {
+        JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), in)) {
       if (json.nextToken() == JsonToken.START_OBJECT) {
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
+        while (json.nextToken() == JsonToken.PROPERTY_NAME) {
           boolean wanted = json.currentName().equals(name);
           json.nextToken();
           if (wanted) {
-            return Optional.ofNullable(json.getText());
+            return Optional.ofNullable(json.getString());
           }
           json.skipChildren();
         }
       }
       return Optional.empty();
-    } catch (IOException damaged) {
+    } catch (IOException | JacksonException damaged) {
       return Optional.empty();
     }
   }

@@ -1,12 +1,5 @@
 package dev.ordeal.report.confirmed;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
@@ -16,6 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A file of a run that holds one record as JSON, with the format version as its first field.
@@ -43,11 +43,11 @@ public record RecordFile<T>(String name, String command, StoredFormat format, Cl
       for (int i = 0; i < list.size(); i++) {
         list.set(i, masked(field, list.get(i)));
       }
-    } else if (json.isTextual()) {
-      return new TextNode(
+    } else if (json.isString()) {
+      return new StringNode(
           field.equals("scenario")
-              ? SecretFiles.maskedScenario(json.asText())
-              : Secrets.masked(json.asText()));
+              ? SecretFiles.maskedScenario(json.asString(""))
+              : Secrets.masked(json.asString("")));
     }
     return json;
   }
@@ -60,7 +60,7 @@ public record RecordFile<T>(String name, String command, StoredFormat format, Cl
     format.checkJson(file, FORMAT);
     try {
       return Optional.ofNullable(JSON.readValue(file.toFile(), type));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IOException(file + " is damaged: delete it, or write it again with " + command, e);
     }
   }

@@ -173,24 +173,24 @@ record Account(
     return story.isPresent()
         && diagnosis().isEmpty()
         && suspects.isEmpty()
-        && trial.trial().path("environment").asText("").equals("sim")
+        && trial.trial().path("environment").asString("").equals("sim")
         && !trial.isTest();
   }
 
   /** Returns the system with its version and planted bug; empty if that is not known. */
   String system() {
-    String version = told.trial().path("targetVersion").asText(told.events().version());
-    String plant = told.trial().path("targetSettings").path("plant").asText("");
-    String target = told.trial().path("target").asText("");
+    String version = told.trial().path("targetVersion").asString(told.events().version());
+    String plant = told.trial().path("targetSettings").path("plant").asString("");
+    String target = told.trial().path("target").asString("");
     if (RunWording.of(told.trial()).runsCommands()) {
-      return told.trial().findPath("compose").asText(target);
+      return told.trial().findPath("compose").asString(target);
     }
     String name =
         told.isTest()
             ? told.trial()
                 .path("targetSettings")
                 .path("test")
-                .asText(target)
+                .asString(target)
                 .replaceFirst(".*\\.", "")
             : target;
     return (name + " " + version).strip() + (plant.isEmpty() ? "" : " with planted bug " + plant);
@@ -198,7 +198,7 @@ record Account(
 
   /** Returns where the nodes ran, in words. */
   String place() {
-    String environment = told.trial().path("environment").asText("");
+    String environment = told.trial().path("environment").asString("");
     return switch (environment) {
       case "sim" -> "simulated";
       case "local" -> "real processes";
@@ -209,7 +209,7 @@ record Account(
 
   /** Returns the promise that the system has broken. */
   String promise() {
-    String own = told.find("story", story -> story.has("promise")).path("promise").asText("");
+    String own = told.find("story", story -> story.has("promise")).path("promise").asString("");
     if (!own.isEmpty()) {
       return own;
     }
@@ -228,6 +228,6 @@ record Account(
         .map(TrialEvents.Broken::rule)
         .map(Phrases::capitalized)
         .map(rule -> rule.endsWith(".") ? rule : rule + ".")
-        .orElse("The rules of the checker " + told.verdict().path("checker").asText("") + ".");
+        .orElse("The rules of the checker " + told.verdict().path("checker").asString("") + ".");
   }
 }

@@ -1,12 +1,12 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.FaultWindow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The operations that prove a violation for which there is no counterexample diagram, such as the
@@ -44,8 +44,8 @@ record AffectedOperations(List<Row> rows, long leftOut) {
         ReportedOperation operation = ReportedOperation.of(json);
         rows.add(
             new Row(
-                json.path("role").asText(""),
-                json.path("key").asText(""),
+                json.path("role").asString(""),
+                json.path("key").asString(""),
                 operation,
                 faults(report, operation)));
       }

@@ -2,7 +2,6 @@ package dev.ordeal.report.page;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.report.Quantities;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An operation of the history, with its completion if it has one. */
 record ClientOperation(Event call, Optional<Event> completion) {

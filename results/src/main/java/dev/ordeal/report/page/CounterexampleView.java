@@ -1,6 +1,5 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The explanation of a history that is not linearizable: the operation without a valid
@@ -64,8 +64,8 @@ record CounterexampleView(
     if (!json.isObject()) {
       return null;
     }
-    String words = json.path("words").asText("");
-    String key = json.path("key").isTextual() ? json.path("key").asText() : "";
+    String words = json.path("words").asString("");
+    String key = json.path("key").isString() ? json.path("key").asString("") : "";
     if (words.toLowerCase(Locale.ROOT).contains("key " + key.toLowerCase(Locale.ROOT))) {
       key = "";
     }
@@ -83,10 +83,10 @@ record CounterexampleView(
 
   private static State state(JsonNode json) {
     if (!json.isObject() || !json.has("state")) {
-      return new State(json.isTextual() ? json.asText() : json.toString(), "");
+      return new State(json.isString() ? json.asString("") : json.toString(), "");
     }
-    String state = json.path("state").asText();
-    String refusal = json.path("refusal").asText("");
+    String state = json.path("state").asString("");
+    String refusal = json.path("refusal").asString("");
     return new State(state, refusal.endsWith("held " + state) ? "" : refusal);
   }
 
@@ -100,7 +100,7 @@ record CounterexampleView(
       this.error = error;
       roles.put(error, "");
       for (JsonNode involved : report.involved()) {
-        roles.put(ReportedOperation.of(involved), involved.path("role").asText(""));
+        roles.put(ReportedOperation.of(involved), involved.path("role").asString(""));
       }
       JsonNode json = report.counterexample();
       json.path("around").forEach(around -> roles.putIfAbsent(ReportedOperation.of(around), ""));

@@ -1,9 +1,9 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * When a trial failed, and which operations prove it.
@@ -30,7 +30,7 @@ record FailureMoment(
     for (JsonNode json : report.involved()) {
       ReportedOperation each = ReportedOperation.of(json);
       if (roles.size() < OPERATIONS_MAX || roles.containsKey(each)) {
-        roles.put(each, json.path("role").asText("involved"));
+        roles.put(each, json.path("role").asString("involved"));
       }
     }
     if (wrong.isEmpty()) {

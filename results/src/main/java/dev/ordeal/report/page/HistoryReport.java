@@ -2,7 +2,6 @@ package dev.ordeal.report.page;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.VerdictJson;
 import dev.ordeal.history.History;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The report on any recorded history with its verdict: as an HTML page, or the counterexample alone

@@ -1,11 +1,11 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The verdict on each key, with the invalid keys first and the valid ones last.
@@ -38,9 +38,9 @@ record KeyTable(List<Row> rows) {
       String millis = count(key.path("millis"));
       rows.add(
           new Row(
-              key.path("key").isTextual() ? key.path("key").asText() : "single object",
-              key.path("verdict").asText("unknown"),
-              key.path("reason").asText(""),
+              key.path("key").isString() ? key.path("key").asString("") : "single object",
+              key.path("verdict").asString("unknown"),
+              key.path("reason").asString(""),
               count(key.path("operations")),
               count(key.path("indeterminate")),
               millis.equals(Quantities.NONE) ? millis : millis + " ms"));
@@ -50,7 +50,7 @@ record KeyTable(List<Row> rows) {
   }
 
   private static String count(JsonNode number) {
-    return number.isNumber() ? Phrases.number(number.asLong()) : Quantities.NONE;
+    return number.isNumber() ? Phrases.number(number.asLong(0)) : Quantities.NONE;
   }
 
   List<Row> shown() {

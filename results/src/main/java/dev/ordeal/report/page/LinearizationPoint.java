@@ -1,8 +1,8 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The moment at which an operation takes effect in one valid order, as {@code verdict.json} states
@@ -26,8 +26,8 @@ record LinearizationPoint(
               ReportedOperation.of(place),
               place.path("point").asLong(-1),
               place.path("pointTime").asLong(0),
-              place.path("before").asText("?"),
-              place.path("after").asText("?")));
+              place.path("before").asString("?"),
+              place.path("after").asString("?")));
     }
     return List.copyOf(points);
   }

@@ -1,6 +1,5 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.confirmed.Confirmation;
@@ -13,6 +12,7 @@ import dev.ordeal.report.secret.Secrets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The report of a failure as one Markdown file, to be sent to the developers of the system. */
 final class MarkdownReport {
@@ -54,7 +54,7 @@ final class MarkdownReport {
                     + ": "
                     + account.diagnosis().map(Diagnosis::title).orElse(verdict.headline())));
     paragraph("**The promise.** " + plain(account.promise()));
-    String words = account.told().counterexample().path("words").asText(verdict.reason());
+    String words = account.told().counterexample().path("words").asString(verdict.reason());
     paragraph(
         "**What was seen** by Ordeal on %s, %s. %s"
             .formatted(
@@ -139,7 +139,7 @@ final class MarkdownReport {
   }
 
   private void realProcesses() {
-    if (!account.told().trial().path("environment").asText().equals("sim")) {
+    if (!account.told().trial().path("environment").asString("").equals("sim")) {
       return;
     }
     paragraph("## Real processes");
@@ -167,23 +167,31 @@ final class MarkdownReport {
       paragraph("Save this as `failure.scenario`, and run " + replay() + ".");
       code(scenario.get());
     } else {
-      code(account.told().trial().path("command").asText("").replaceFirst("^\\./ordeal", "ordeal"));
+      code(
+          account
+              .told()
+              .trial()
+              .path("command")
+              .asString("")
+              .replaceFirst("^\\./ordeal", "ordeal"));
     }
     paragraph(
-        "Ordeal " + plain(account.told().trial().path("versions").path("ordeal").asText("")) + ".");
+        "Ordeal "
+            + plain(account.told().trial().path("versions").path("ordeal").asString(""))
+            + ".");
   }
 
   /** A scenario chooses no real place, and holds no command of the user's machine. */
   private String replay() {
     JsonNode trial = account.told().trial();
     String place =
-        switch (trial.path("environment").asText()) {
+        switch (trial.path("environment").asString("")) {
           case "docker" -> " --on docker";
           case "local" -> " --on local";
           case "kubernetes" -> " --context NAME";
           default -> "";
         };
-    return trial.at("/targetSettings/tests").asText().equals("on-host")
+    return trial.at("/targetSettings/tests").asString("").equals("on-host")
         ? "`ordeal replay failure.scenario" + place + " -- COMMAND` with the command of your tests"
         : "`ordeal replay failure.scenario" + place + "`";
   }

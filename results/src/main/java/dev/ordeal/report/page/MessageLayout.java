@@ -1,6 +1,5 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.Quantities;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /** Arranges a {@link MessageDiagram} so that each event has just the room that its label needs. */
 final class MessageLayout {
@@ -39,13 +39,13 @@ final class MessageLayout {
     static Sent of(JsonNode json) {
       JsonNode received = json.path("received");
       return new Sent(
-          json.path("from").asText("?"),
-          json.path("to").asText("?"),
-          json.path("sent").asLong(),
-          received.isNumber() ? received.asLong() : FaultWindow.NEVER,
-          json.path("label").asText(""),
-          json.path("details").asText(""),
-          json.path("routine").asBoolean());
+          json.path("from").asString("?"),
+          json.path("to").asString("?"),
+          json.path("sent").asLong(0),
+          received.isNumber() ? received.asLong(0) : FaultWindow.NEVER,
+          json.path("label").asString(""),
+          json.path("details").asString(""),
+          json.path("routine").asBoolean(false));
     }
 
     boolean lost() {
@@ -86,7 +86,7 @@ final class MessageLayout {
   private MessageDiagram diagram() {
     operations.add(report.firstError());
     Set<Long> shown = new HashSet<>();
-    report.messages().path("operations").forEach(call -> shown.add(call.asLong()));
+    report.messages().path("operations").forEach(call -> shown.add(call.asLong(0)));
     for (JsonNode involved : report.involved()) {
       ReportedOperation operation = ReportedOperation.of(involved);
       if (!operations.contains(operation) && shown.contains(operation.callIndex())) {

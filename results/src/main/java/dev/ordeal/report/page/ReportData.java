@@ -2,9 +2,6 @@ package dev.ordeal.report.page;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryReader;
@@ -32,6 +29,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What a report shows: the files of a run, as far as they can be read, or a history from elsewhere.
@@ -81,7 +81,7 @@ record ReportData(
     RecordedHistory history = history(run.history(), wording, operations, problems);
     TrialEvents events = TrialEvents.read(run.events(), wording.names(), problems);
     return new ReportData(
-        trial.path("name").asText(run.trialName()),
+        trial.path("name").asString(run.trialName()),
         run,
         trial,
         wording.verdict(verdict),
@@ -139,7 +139,7 @@ record ReportData(
         return JSON.readTree(Files.readAllBytes(file));
       }
       problems.add(file.getFileName() + " does not exist.");
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       problems.add(file.getFileName() + " is not valid JSON: " + e.getOriginalMessage());
     } catch (IOException e) {
       problems.add(DiskFailure.of("read", file.getFileName(), e).getMessage());
@@ -200,7 +200,7 @@ record ReportData(
    * Returns whether this is a run of a simulation test, whose operations only record its progress.
    */
   boolean isTest() {
-    return trial.path("workload").path("name").asText("").equals("test");
+    return trial.path("workload").path("name").asString("").equals("test");
   }
 
   NodeNames names() {
@@ -208,13 +208,13 @@ record ReportData(
   }
 
   boolean failed() {
-    return verdict.path("verdict").asText("").equals("invalid");
+    return verdict.path("verdict").asString("").equals("invalid");
   }
 
   /** Returns the nodes of the plan, or else those that the history names. */
   List<String> nodes() {
     List<String> planned = new ArrayList<>();
-    trial.path("nodes").forEach(node -> planned.add(node.asText()));
+    trial.path("nodes").forEach(node -> planned.add(node.asString("")));
     if (!planned.isEmpty()) {
       return planned.stream().map(names()::of).toList();
     }
@@ -243,7 +243,7 @@ record ReportData(
     return unplaced.isObject()
         ? ReportedOperation.of(unplaced)
         : StreamSupport.stream(involved().spliterator(), false)
-            .min(Comparator.comparing(each -> !each.path("role").asText("").equals("wrong")))
+            .min(Comparator.comparing(each -> !each.path("role").asString("").equals("wrong")))
             .map(ReportedOperation::of)
             .orElse(null);
   }

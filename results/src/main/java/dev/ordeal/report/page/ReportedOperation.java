@@ -1,8 +1,8 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.Quantities;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An operation of a counterexample in {@code verdict.json}. Times are nanoseconds since the trial
@@ -36,15 +36,15 @@ record ReportedOperation(
     JsonNode returned = json.path("returnTime");
     JsonNode type = json.path("type");
     return new ReportedOperation(
-        json.path("process").asText("?"),
-        json.path("node").asText(""),
+        json.path("process").asString("?"),
+        json.path("node").asString(""),
         label(json),
-        type.isTextual() ? type.asText() : "open",
+        type.isString() ? type.asString("") : "open",
         json.path("call").asLong(-1),
         json.path("callTime").asLong(0),
         json.path("return").asLong(-1),
-        returned.isNumber() ? returned.asLong() : FaultWindow.NEVER,
-        json.path("error").asText(""));
+        returned.isNumber() ? returned.asLong(0) : FaultWindow.NEVER,
+        json.path("error").asString(""));
   }
 
   /** Returns a copy with another label. */
@@ -54,10 +54,10 @@ record ReportedOperation(
   }
 
   private static String label(JsonNode json) {
-    String f = shortened(json.path("f").asText("?"), FUNCTION_LENGTH_MAX);
+    String f = shortened(json.path("f").asString("?"), FUNCTION_LENGTH_MAX);
     JsonNode value = json.path("value");
     JsonNode result = json.path("result");
-    boolean ok = json.path("type").asText("").equals("ok");
+    boolean ok = json.path("type").asString("").equals("ok");
     String what;
     if (f.equals("read")) {
       what = "read" + (ok ? " → " + word(result.isMissingNode() ? value : result) : "");
@@ -67,7 +67,7 @@ record ReportedOperation(
       boolean answered = ok && !result.isNull() && !result.isMissingNode() && !result.equals(value);
       what = f + argument(value) + (answered ? " → " + word(result) : "");
     }
-    return switch (json.path("type").asText("")) {
+    return switch (json.path("type").asString("")) {
       case "ok" -> what;
       case "fail" -> what + " failed";
       default -> what + " ?";

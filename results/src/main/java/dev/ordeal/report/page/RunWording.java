@@ -1,13 +1,13 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.Operation;
 import dev.ordeal.report.NodeNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Rewords the files of a run as a report reads them, so that all its sections name services and
@@ -19,7 +19,7 @@ record RunWording(NodeNames names, boolean runsCommands) {
 
   static RunWording of(JsonNode trial) {
     return new RunWording(
-        NodeNames.from(trial), trial.path("target").asText("").equals("test-commands"));
+        NodeNames.from(trial), trial.path("target").asString("").equals("test-commands"));
   }
 
   Event event(Event event) {
@@ -44,8 +44,8 @@ record RunWording(NodeNames names, boolean runsCommands) {
 
   /** Changes the nodes of the operations in {@code verdict.json}, and returns it. */
   JsonNode verdict(JsonNode json) {
-    if (json instanceof ObjectNode operation && json.has("f") && json.path("node").isTextual()) {
-      operation.put("node", names.of(json.path("node").asText()));
+    if (json instanceof ObjectNode operation && json.has("f") && json.path("node").isString()) {
+      operation.put("node", names.of(json.path("node").asString("")));
     } else if (!names.isEmpty()) {
       json.forEach(this::verdict);
     }

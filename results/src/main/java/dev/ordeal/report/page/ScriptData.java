@@ -1,27 +1,21 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
-import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.text.Json;
 import java.io.Serial;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.databind.ObjectWriter;
 
 /** Writes data as JSON for a script element; the data cannot end the element. */
 final class ScriptData {
-  private static final JsonMapper MAPPER = mapper();
+  private static final ObjectWriter WRITER = Json.JSON.writer().with(new HtmlSafe());
 
   private ScriptData() {}
 
-  private static JsonMapper mapper() {
-    JsonMapper mapper = Json.JSON.copy();
-    mapper.getFactory().setCharacterEscapes(new HtmlSafe());
-    return mapper;
-  }
-
   /** Returns the JSON of a tree, or of records. */
   static String json(Object data) {
-    return Json.write(MAPPER.writer(), data);
+    return Json.write(WRITER, data);
   }
 
   /** Escapes characters with a meaning in HTML, and line separators that old scripts reject. */

@@ -1,7 +1,5 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Resources;
@@ -14,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What the history of a stack with ordinary tests says about its end.
@@ -38,12 +38,14 @@ record StackFailure(Optional<Diagnosis> diagnosis, String output, Optional<UserI
     JsonNode details = results.get(0).path("details");
     return new StackFailure(
         first(details.path("diagnoses"), Diagnosis.class),
-        details.path("output").asText(""),
+        details.path("output").asString(""),
         first(details.path("impacts"), UserImpact.class));
   }
 
   private static <T> Optional<T> first(JsonNode list, Class<T> type) {
-    return list.valueStream().findFirst().map(each -> Json.JSON.convertValue(each, type));
+    return list.valueStream()
+        .findFirst()
+        .map(each -> Json.converted(() -> Json.JSON.convertValue(each, type)));
   }
 
   /** Puts the page of the manual beside the report, whose link must work without a network. */

@@ -1,12 +1,12 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.report.RunDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The failure that the trial of a run has named. A trial knows more than a checker of its history:
@@ -31,8 +31,8 @@ public record StoredFailure(RunDirectory run, String kind, String headline) {
   /** Valid runs have no such fields, nor have those of the first release. */
   private static Optional<StoredFailure> of(RunDirectory run) {
     JsonNode verdict = ReportData.ofVerdict(run).verdict();
-    String kind = verdict.path("kind").asText("");
-    String headline = verdict.path("headline").asText("");
+    String kind = verdict.path("kind").asString("");
+    String headline = verdict.path("headline").asString("");
     return kind.isEmpty() || headline.isEmpty()
         ? Optional.empty()
         : Optional.of(new StoredFailure(run, kind, headline));

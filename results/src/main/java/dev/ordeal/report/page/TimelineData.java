@@ -140,7 +140,7 @@ record TimelineData(
       return null;
     }
     TreeSet<String> nodes = new TreeSet<>();
-    report.trial().path("nodes").forEach(node -> nodes.add(report.names().of(node.asText())));
+    report.trial().path("nodes").forEach(node -> nodes.add(report.names().of(node.asString(""))));
     TreeSet<String> groups = new TreeSet<>();
     for (TrialEvents.Leadership change : changes) {
       nodes.addAll(change.leaders().values());

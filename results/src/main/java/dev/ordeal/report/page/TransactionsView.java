@@ -1,9 +1,9 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The contradiction between transactions and their isolation level: what the level promises, a
@@ -32,25 +32,25 @@ record TransactionsView(
       return null;
     }
     List<String> steps = new ArrayList<>();
-    story.path("steps").forEach(step -> steps.add(step.asText()));
+    story.path("steps").forEach(step -> steps.add(step.asString("")));
     List<AffectedOperations.Row> rows = rows(report, story.path("transactions"));
     return new TransactionsView(
-        story.path("promise").asText(""),
+        story.path("promise").asString(""),
         lanes(rows),
         rows,
         steps,
-        story.path("conclusion").asText(""),
-        report.find("contradiction", JsonNode::isObject).path("type").asText(""));
+        story.path("conclusion").asString(""),
+        report.find("contradiction", JsonNode::isObject).path("type").asString(""));
   }
 
   private static List<AffectedOperations.Row> rows(ReportData report, JsonNode deeds) {
     List<AffectedOperations.Row> rows = new ArrayList<>();
     for (JsonNode involved : report.involved()) {
       ReportedOperation transaction =
-          ReportedOperation.of(involved).labelled(deeds.path(rows.size()).asText(""));
+          ReportedOperation.of(involved).labelled(deeds.path(rows.size()).asString(""));
       rows.add(
           new AffectedOperations.Row(
-              involved.path("role").asText(""),
+              involved.path("role").asString(""),
               "",
               transaction,
               AffectedOperations.faults(report, transaction)));

@@ -2,8 +2,6 @@ package dev.ordeal.report.page;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.DiskFailure;
 import dev.ordeal.report.NodeNames;
 import java.io.BufferedReader;
@@ -18,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The contents of {@code moments.jsonl}: the clock at the start of the trial, which dates the lines
@@ -81,35 +81,35 @@ record TrialEvents(
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode json = JSON.readTree(line);
         if (json.has("begunAt")) {
-          begunAt = Instant.parse(json.path("begunAt").asText());
-          environmentNanos = json.path("environmentNanos").asLong();
+          begunAt = Instant.parse(json.path("begunAt").asString(""));
+          environmentNanos = json.path("environmentNanos").asLong(0);
         } else if (json.path("leaders").isObject()) {
           Map<String, String> leaders = new TreeMap<>();
           json.path("leaders")
               .properties()
               .forEach(
-                  leader -> leaders.put(leader.getKey(), names.of(leader.getValue().asText())));
-          leaderships.add(new Leadership(json.path("time").asLong(), leaders));
-        } else if (json.path("version").isTextual()) {
-          version = json.path("version").asText();
-        } else if (json.path("broken").isTextual()) {
+                  leader -> leaders.put(leader.getKey(), names.of(leader.getValue().asString(""))));
+          leaderships.add(new Leadership(json.path("time").asLong(0), leaders));
+        } else if (json.path("version").isString()) {
+          version = json.path("version").asString("");
+        } else if (json.path("broken").isString()) {
           broken =
               Optional.of(
                   new Broken(
-                      json.path("time").asLong(),
-                      json.path("broken").asText(),
-                      json.path("standstill").asBoolean()));
-        } else if (json.path("trap").isTextual()) {
+                      json.path("time").asLong(0),
+                      json.path("broken").asString(""),
+                      json.path("standstill").asBoolean(false)));
+        } else if (json.path("trap").isString()) {
           traps.add(
               new Trap(
-                  json.path("time").asLong(),
-                  names.of(json.path("node").asText()),
-                  json.path("trap").asText()));
-        } else if (json.path("remark").isTextual()) {
-          remarks.add(json.path("remark").asText());
+                  json.path("time").asLong(0),
+                  names.of(json.path("node").asString("")),
+                  json.path("trap").asString("")));
+        } else if (json.path("remark").isString()) {
+          remarks.add(json.path("remark").asString(""));
         }
       }
-    } catch (JsonProcessingException | DateTimeParseException damaged) {
+    } catch (JacksonException | DateTimeParseException damaged) {
       problems.add(file.getFileName() + " is damaged; this page shows its beginning.");
     } catch (IOException e) {
       problems.add(DiskFailure.of("read", file.getFileName(), e).getMessage());

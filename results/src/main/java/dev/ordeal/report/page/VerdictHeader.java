@@ -1,10 +1,10 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.report.Quantities;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The head of the report: the verdict and its reason, as {@code verdict.json} states them.
@@ -21,14 +21,14 @@ record VerdictHeader(
 
   static VerdictHeader of(ReportData report) {
     JsonNode json = report.verdict();
-    String word = json.path("verdict").asText("");
+    String word = json.path("verdict").asString("");
     if (!word.equals("valid") && !word.equals("invalid") && !word.equals("unknown")) {
       String missing =
           "verdict.json contains no verdict. To judge the recorded history, run ordeal check.";
       return new VerdictHeader("none", missing, "", "", checker(json));
     }
-    String reason = json.path("reason").asText("");
-    String headline = json.path("headline").asText("");
+    String reason = json.path("reason").asString("");
+    String headline = json.path("headline").asString("");
     // Verdicts of older versions have no headline.
     if (headline.isEmpty() || !reason.startsWith(headline)) {
       headline = reason.isBlank() ? "The checker gave no reason." : beginning(reason);
@@ -68,20 +68,20 @@ record VerdictHeader(
       return "";
     }
     if (json.path("operations").isNumber()) {
-      parts.add(Phrases.count(json.path("operations").asLong(), "operation"));
+      parts.add(Phrases.count(json.path("operations").asLong(0), "operation"));
     }
-    if (json.path("indeterminate").asLong() > 0) {
-      parts.add(Phrases.number(json.path("indeterminate").asLong()) + " with unknown outcome");
+    if (json.path("indeterminate").asLong(0) > 0) {
+      parts.add(Phrases.number(json.path("indeterminate").asLong(0)) + " with unknown outcome");
     }
     if (json.path("millis").isNumber()) {
-      parts.add("checked in " + Quantities.duration(json.path("millis").asLong() * 1_000_000));
+      parts.add("checked in " + Quantities.duration(json.path("millis").asLong(0) * 1_000_000));
     }
     return String.join(" · ", parts);
   }
 
   private static void add(List<String> parts, String label, JsonNode value) {
-    if (value.isTextual()) {
-      parts.add(label + value.asText());
+    if (value.isString()) {
+      parts.add(label + value.asString(""));
     }
   }
 }

@@ -183,6 +183,17 @@ public record SearchRecord(
         + (whyNoCalls.isEmpty() ? "" : "; no call was broken");
   }
 
+  /** Returns the failures, without the new ones that only another fault has brought out. */
+  public List<FailureEntry> distinctFailures() {
+    Set<String> causes = new HashSet<>();
+    return failures.stream()
+        .filter(each ->
+            each.state() != State.NEW
+                || each.diagnoses().isEmpty()
+                || causes.addAll(each.diagnoses().stream().map(Diagnosis::group).toList()))
+        .toList();
+  }
+
   /** The failures of a stack count once if they differ only in the kind of fault. */
   private long newBugs() {
     List<FailureEntry> fresh = failures.stream().filter(each -> each.state() == State.NEW).toList();
@@ -199,7 +210,7 @@ public record SearchRecord(
     String states =
         Stream.of(State.values())
             .filter(state -> count(state) > 0)
-            .map(state -> count(state) + " " + state.word())
+            .map(state -> (state == State.NEW ? newBugs() : count(state)) + " " + state.word())
             .collect(Collectors.joining(", "));
     List<String> parts = new ArrayList<>();
     Optional<String> suspected = new RecoveryTable(recovery).suspected();

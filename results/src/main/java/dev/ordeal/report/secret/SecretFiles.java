@@ -4,8 +4,6 @@ import static dev.ordeal.history.text.Json.JSON;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -20,6 +18,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.StringNode;
 
 /** Applies {@link Secrets} to whole files. */
 public final class SecretFiles {
@@ -52,8 +52,8 @@ public final class SecretFiles {
       String masked = Secrets.masked(setting.group(1), value);
       return masked.equals(value)
           ? "$0"
-          : "$1=" + Matcher.quoteReplacement(new TextNode(masked).toString());
-    } catch (JsonProcessingException e) {
+          : "$1=" + Matcher.quoteReplacement(new StringNode(masked).toString());
+    } catch (JacksonException e) {
       return Matcher.quoteReplacement(Secrets.masked(setting.group()));
     }
   }

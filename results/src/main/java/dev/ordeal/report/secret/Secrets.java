@@ -2,7 +2,7 @@ package dev.ordeal.report.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.ordeal.history.text.LimitedJson;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.BitSet;
@@ -105,10 +105,7 @@ public final class Secrets {
         .filter(isWorthIt)
         .flatMap(line ->
             Stream.of(
-                line,
-                decoded(line),
-                URLEncoder.encode(line, UTF_8),
-                new String(JsonStringEncoder.getInstance().quoteAsString(line))))
+                line, decoded(line), URLEncoder.encode(line, UTF_8), LimitedJson.escaped(line)))
         .filter(isWorthIt)
         .forEach(Secrets::add);
   }

@@ -2,10 +2,6 @@ package dev.ordeal.check.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.transaction.IsolationLevel;
@@ -28,12 +24,19 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Passes the proofs of random histories to the verifier, which knows nothing of the checker. */
 class TransactionVerifierTests {
   private static final int HISTORIES = Integer.getInteger("ordeal.transactions.histories", 500);
   private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+      JsonMapper.builderWithJackson2Defaults()
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .build();
 
   @Test
   void every_proof_about_lists_is_accepted() {

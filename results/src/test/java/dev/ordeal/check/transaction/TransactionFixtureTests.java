@@ -3,8 +3,6 @@ package dev.ordeal.check.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.history.Event;
@@ -34,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Judges recorded histories whose levels are known: one for each anomaly, the same among 600 valid
@@ -174,7 +174,7 @@ class TransactionFixtureTests {
           .forEach(expected ->
               assertThat(judgement.of(IsolationLevel.named(expected.getKey())).order() != null)
                   .as("%s of %s", expected.getKey(), json.path("id"))
-                  .isEqualTo(expected.getValue().asBoolean()));
+                  .isEqualTo(expected.getValue().asBoolean(false)));
     }
   }
 
@@ -183,10 +183,10 @@ class TransactionFixtureTests {
     for (JsonNode event : json) {
       events.add(
           new Event(
-              event.path("index").asLong(),
-              event.path("time").asLong(),
-              event.path("process").asInt(),
-              EventType.valueOf(event.path("type").asText().toUpperCase(Locale.ROOT)),
+              event.path("index").asLong(0),
+              event.path("time").asLong(0),
+              event.path("process").asInt(0),
+              EventType.valueOf(event.path("type").asString("").toUpperCase(Locale.ROOT)),
               new Operation("txn", null, JSON.convertValue(event.path("value"), Object.class)),
               null,
               null));

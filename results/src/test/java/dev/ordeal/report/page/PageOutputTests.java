@@ -2,8 +2,8 @@ package dev.ordeal.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class PageOutputTests {
 
@@ -45,6 +45,6 @@ class PageOutputTests {
     String json = ScriptData.json(data);
 
     assertThat(json).doesNotContain("<", ">", "&", "'", "\u2028");
-    assertThat(new JsonMapper().readTree(json).asText()).isEqualTo(data);
+    assertThat(new JsonMapper().readTree(json).asString("")).isEqualTo(data);
   }
 }

@@ -1,6 +1,5 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Measures the report of a trial of a million operations in a real browser: {@code PageSpeed
@@ -44,12 +44,12 @@ final class PageSpeed {
       double[] opened = new double[TIMES];
       for (int i = 0; i < TIMES; i++) {
         chrome.open(run.report(), "window.drawnAt");
-        opened[i] = chrome.evaluate("window.drawnAt").asDouble();
+        opened[i] = chrome.evaluate("window.drawnAt").asDouble(0);
       }
       Arrays.sort(opened);
       say(
           "%s operations open and drawn in %.0f ms (%.0f to %.0f)",
-          chrome.evaluate("document.documentElement.dataset.operations").asText(),
+          chrome.evaluate("document.documentElement.dataset.operations").asString(""),
           opened[TIMES / 2],
           opened[0],
           opened[TIMES - 1]);
@@ -69,9 +69,9 @@ final class PageSpeed {
     say(
         "%s: a frame takes %.0f ms (90 %% within %.0f, all within %.0f)",
         what,
-        gaps.path(count / 2).asDouble(),
-        gaps.path(count * 9 / 10).asDouble(),
-        gaps.path(count - 1).asDouble());
+        gaps.path(count / 2).asDouble(0),
+        gaps.path(count * 9 / 10).asDouble(0),
+        gaps.path(count - 1).asDouble(0));
   }
 
   /** Runs an action before each frame and returns the durations of the frames in milliseconds. */

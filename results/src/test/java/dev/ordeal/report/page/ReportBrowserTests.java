@@ -99,7 +99,7 @@ class ReportBrowserTests {
 
     chrome.click("a.jump");
 
-    assertThat(chrome.evaluate("document.activeElement.textContent").asText())
+    assertThat(chrome.evaluate("document.activeElement.textContent").asString(""))
         .contains("Process 4 read 1 between 12.346 s and 12.349 s.");
     assertThat(
             chrome
@@ -107,12 +107,12 @@ class ReportBrowserTests {
                     "(function () { var r ="
                         + " document.getElementById('first-error').getBoundingClientRect(); return"
                         + " r.top >= 0 && r.bottom <= innerHeight; })()")
-                .asBoolean())
+                .asBoolean(false))
         .isTrue();
-    assertThat(chrome.evaluate("document.getElementById('interval').textContent").asText())
+    assertThat(chrome.evaluate("document.getElementById('interval').textContent").asString(""))
         .startsWith("12.336 – 12.356 s");
     assertThat(chrome.errors()).isEmpty();
-    assertThat(chrome.evaluate("document.documentElement.dataset.scriptErrors").asText())
+    assertThat(chrome.evaluate("document.documentElement.dataset.scriptErrors").asString(""))
         .isEqualTo("0");
   }
 
@@ -136,7 +136,7 @@ class ReportBrowserTests {
                     + " document.getElementById('log-count').textContent"
                     + " + document.getElementById('log-lines').textContent")
                 .formatted(field, value))
-        .asText();
+        .asString("");
   }
 
   @Test
@@ -147,9 +147,9 @@ class ReportBrowserTests {
 
     chrome.click("a.jump");
 
-    assertThat(chrome.evaluate("document.activeElement.textContent").asText())
+    assertThat(chrome.evaluate("document.activeElement.textContent").asString(""))
         .isEqualTo("Lost: 1 without a fault.");
-    assertThat(chrome.evaluate("document.documentElement.dataset.scriptErrors").asText())
+    assertThat(chrome.evaluate("document.documentElement.dataset.scriptErrors").asString(""))
         .isEqualTo("0");
   }
 
@@ -168,16 +168,18 @@ class ReportBrowserTests {
     HtmlReport.write(run);
     chrome.size(800, 900);
     chrome.open(run.report(), "document.documentElement.dataset.operations");
-    assertThat(chrome.evaluate("document.documentElement.dataset.operations").asText())
+    assertThat(chrome.evaluate("document.documentElement.dataset.operations").asString(""))
         .isEqualTo("3");
-    double width = chrome.evaluate("document.getElementById('operations').clientWidth").asDouble();
+    double width = chrome.evaluate("document.getElementById('operations').clientWidth").asDouble(0);
 
     chrome.point("#operations", 52 + (width - 72) * 2 / 5, 8);
 
-    assertThat(chrome.evaluate("document.getElementById('operation-words').textContent").asText())
+    assertThat(
+            chrome.evaluate("document.getElementById('operation-words').textContent").asString(""))
         .isEqualTo("process 3 on n2: cas <k> 1→9007199254740993 · ok · 1.000 – 3.000 s (2.000 s)");
     chrome.point("#operations", 52 + (width - 72) * 4.25 / 5, 8);
-    assertThat(chrome.evaluate("document.getElementById('operation-words').textContent").asText())
+    assertThat(
+            chrome.evaluate("document.getElementById('operation-words').textContent").asString(""))
         .startsWith("process 3 on n2: read x · unknown outcome · 4.000 – 4.500 s");
     assertThat(chrome.errors()).isEmpty();
   }

@@ -1,6 +1,5 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.VerdictJson;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Generates runs for tests. {@code SampleRuns <directory>} writes them with their reports. */
 public final class SampleRuns {
@@ -218,7 +218,7 @@ public final class SampleRuns {
   }
 
   public static String jsonText(String text) {
-    return JsonNodeFactory.instance.textNode(text).toString();
+    return JsonNodeFactory.instance.stringNode(text).toString();
   }
 
   private static String call(

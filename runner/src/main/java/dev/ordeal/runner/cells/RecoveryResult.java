@@ -230,10 +230,13 @@ public record RecoveryResult(
     return history.events().stream()
         .filter(event -> event.operation().f().equals(FUNCTION))
         .findFirst()
-        .map(event -> Json.JSON.convertValue(event.operation().value(), RecoveryResult.class));
+        .map(event ->
+            Json.converted(
+                () -> Json.JSON.convertValue(event.operation().value(), RecoveryResult.class)));
   }
 
   public Operation asOperation() {
-    return new Operation(FUNCTION, null, Json.JSON.convertValue(this, Object.class));
+    return new Operation(
+        FUNCTION, null, Json.converted(() -> Json.JSON.convertValue(this, Object.class)));
   }
 }

@@ -1,11 +1,5 @@
 package dev.ordeal.runner.plan;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.check.Checker;
 import dev.ordeal.environments.Environment;
 import dev.ordeal.environments.compose.ComposeTarget;
@@ -31,6 +25,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Writes and reads {@code trial.json}, which holds everything needed to repeat a trial.
@@ -191,7 +191,7 @@ public final class TrialJson {
         trial = read(option, trial, field(json, field(option)), registry);
       }
     }
-    String command = json.path("command").asText();
+    String command = json.path("command").asString("");
     boolean repeats = command.isEmpty() || TrialCommand.listsOptions(command);
     return (repeats ? trial : trial.origin(command)).plan();
   }
@@ -199,13 +199,13 @@ public final class TrialJson {
   /** Returns the checker of a plan's workload. It needs neither the target nor its files. */
   public static Checker checker(String text, Registry registry) {
     JsonNode json = parsed(text);
-    return workload(json, registry).draw(field(json, "seed").asLong()).checker();
+    return workload(json, registry).draw(field(json, "seed").asLong(0)).checker();
   }
 
   private static <T> Trial read(
       TrialOption<T> option, Trial trial, JsonNode value, Registry registry) {
     if (!isDuration(option)) {
-      Object plain = JSON.convertValue(value, Object.class);
+      Object plain = Json.converted(() -> JSON.convertValue(value, Object.class));
       try {
         return option.read(trial, plain, registry);
       } catch (IllegalArgumentException e) {
@@ -224,7 +224,7 @@ public final class TrialJson {
     JsonNode name = json.path("workload").path("name");
     WorkloadPlan workload;
     try {
-      workload = registry.workload(name.asText("register"));
+      workload = registry.workload(name.asString("register"));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           ("%s: repeat the trial with the program that ran it and seed %s, or add its jar with"
@@ -249,14 +249,14 @@ public final class TrialJson {
         throw new IllegalArgumentException("not a trial.json: expected a JSON object");
       }
       JsonNode version = json.path("version");
-      StoredFormat.RUN.check("trial.json", version.asText());
-      if (!version.isMissingNode() && !(version.isInt() && version.asInt() == VERSION)) {
+      StoredFormat.RUN.check("trial.json", version.asString(""));
+      if (!version.isMissingNode() && !(version.isInt() && version.asInt(0) == VERSION)) {
         throw wrong("version", "expected %s, found %s".formatted(VERSION, version));
       }
       return json;
     } catch (LaterVersionException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       String line = e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
       throw new IllegalArgumentException("not a trial.json: " + line + e.getOriginalMessage(), e);
     }
@@ -272,16 +272,17 @@ public final class TrialJson {
 
   private static String text(JsonNode json, String name) {
     JsonNode field = field(json, name);
-    if (!field.isTextual()) {
+    if (!field.isString()) {
       throw wrong(name, "expected a text, found " + field);
     }
-    return field.textValue();
+    return field.stringValue(null);
   }
 
   /** Nodes are listed by name, in the order of the target. */
   private static int nodes(Target target, JsonNode names) {
     List<String> expected = names.isArray() ? target.nodeNames(names.size()) : List.of();
-    if (expected.isEmpty() || !JSON.convertValue(names, Object.class).equals(expected)) {
+    if (expected.isEmpty()
+        || !Json.converted(() -> JSON.convertValue(names, Object.class)).equals(expected)) {
       throw wrong(
           "nodes",
           "expected a list %s and so on, found %s"
@@ -298,7 +299,7 @@ public final class TrialJson {
       throw new IllegalArgumentException(
           "not a trial.json: settings must be an object, not " + json);
     }
-    return JSON.convertValue(json, OBJECT);
+    return Json.converted(() -> JSON.convertValue(json, OBJECT));
   }
 
   private static IllegalArgumentException wrong(String name, String problem) {

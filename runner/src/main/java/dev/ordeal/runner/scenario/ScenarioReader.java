@@ -2,7 +2,6 @@ package dev.ordeal.runner.scenario;
 
 import static dev.ordeal.history.text.Json.LIMITED_JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.environments.Environment;
 import dev.ordeal.environments.compose.ComposeTarget;
 import dev.ordeal.environments.simulated.jvm.Races;
@@ -46,6 +45,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /** Reads the text of a scenario, as {@link ScenarioText} writes it. Only steps have an order. */
 public final class ScenarioReader {
@@ -513,7 +513,7 @@ public final class ScenarioReader {
   private static Object json(String text) {
     try {
       return LIMITED_JSON.readValue(text, Object.class);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException(
           LimitedJson.exceeded(e).orElse("expected a JSON value, found '" + text + "'"), e);
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.runner.scenario;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.environments.compose.ComposeTarget;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Limits;
@@ -15,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.StringNode;
 
 /** Reads the text of a scenario file, and finds the Compose project that it names. */
 public final class ScenarioSource {
@@ -61,7 +61,7 @@ public final class ScenarioSource {
     return MANIFESTS
         .matcher(line)
         .replaceAll(paths ->
-            Matcher.quoteReplacement(new TextNode(findAll(paths.group(2), scenario)).toString()));
+            Matcher.quoteReplacement(new StringNode(findAll(paths.group(2), scenario)).toString()));
   }
 
   private static String findAll(String names, Path scenario) {

@@ -2,8 +2,6 @@ package dev.ordeal.runner.walk;
 
 import static dev.ordeal.history.text.Json.LIMITED_JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.nemesis.FaultInjection;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The text form of a fault in a scenario: {@code kill n1 n2}, {@code partition n1 deaf to n2 n3; n2
@@ -67,7 +67,7 @@ public final class InjectionText {
     if (rest.startsWith("{")) {
       try {
         details = LIMITED_JSON.readValue(rest, OBJECT);
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         throw new IllegalArgumentException("invalid JSON object: " + LimitedJson.problem(e), e);
       }
     } else if (rest.contains(DEAF_TO) || family.equals("partition")) {

@@ -3,8 +3,6 @@ package dev.ordeal.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.node.Main;
 import dev.ordeal.node.config.BadConfigException;
 import dev.ordeal.node.config.ConfigReader;
@@ -22,6 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Holds the flags, the configuration and the routes of the built-in node. */
 @Timeout(120)

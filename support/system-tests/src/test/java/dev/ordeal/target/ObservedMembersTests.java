@@ -2,8 +2,6 @@ package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.environments.ClusterPlan;
 import dev.ordeal.environments.Deployment;
 import dev.ordeal.environments.Environment;
@@ -34,6 +32,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Lets nodes leave and join while clients write, and compares the evidence with the members that
@@ -65,7 +65,7 @@ class ObservedMembersTests {
   private static Set<String> etcd(HostPort node) throws IOException {
     Set<String> names = new TreeSet<>();
     get("http://%s:2380/members".formatted(node.host()))
-        .forEach(member -> names.add(member.path("name").asText()));
+        .forEach(member -> names.add(member.path("name").asString("")));
     return names;
   }
 
@@ -73,7 +73,7 @@ class ObservedMembersTests {
   private static Set<String> paxos(HostPort node) throws IOException {
     Set<String> names = new TreeSet<>();
     for (JsonNode group : get("http://" + node + "/status").path("groups")) {
-      group.path("members").forEach(member -> names.add(member.asText()));
+      group.path("members").forEach(member -> names.add(member.asString("")));
     }
     return names;
   }

@@ -1,8 +1,5 @@
 package dev.ordeal.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -21,6 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Controls a real browser through its DevTools protocol. */
 public final class HeadlessBrowser implements AutoCloseable {
@@ -120,8 +120,8 @@ public final class HeadlessBrowser implements AutoCloseable {
                     .build(),
                 HttpResponse.BodyHandlers.ofString());
     for (JsonNode page : JSON.readTree(pages.body())) {
-      if (page.path("type").asText().equals("page")) {
-        return URI.create(page.path("webSocketDebuggerUrl").asText());
+      if (page.path("type").asString("").equals("page")) {
+        return URI.create(page.path("webSocketDebuggerUrl").asString(""));
       }
     }
     throw new IOException("the browser has no page: " + pages.body());
@@ -156,10 +156,10 @@ public final class HeadlessBrowser implements AutoCloseable {
     // The page before may say yes until the next one begins.
     await(
         "the page " + address,
-        () -> evaluate("document.location.href.split('#')[0]").asText().equals(plain(address)));
+        () -> evaluate("document.location.href.split('#')[0]").asString("").equals(plain(address)));
     await(
         until,
-        () -> evaluate("document.readyState === 'complete' && !!(" + until + ")").asBoolean());
+        () -> evaluate("document.readyState === 'complete' && !!(" + until + ")").asBoolean(false));
   }
 
   private static String plain(URI address) {
@@ -192,7 +192,7 @@ public final class HeadlessBrowser implements AutoCloseable {
   /** Returns the number of pixels by which the page is wider than the screen. */
   public int sticksOut() throws Exception {
     return evaluate("document.documentElement.scrollWidth - document.documentElement.clientWidth")
-        .asInt();
+        .asInt(0);
   }
 
   /** Returns the number of canvases on the page, and the number of blank ones. */
@@ -205,7 +205,7 @@ public final class HeadlessBrowser implements AutoCloseable {
                 + " return all.some(function (pixel) { return pixel !== all[0]; }); })");
     int blank = 0;
     for (JsonNode drawn : all) {
-      blank += drawn.asBoolean() ? 0 : 1;
+      blank += drawn.asBoolean(false) ? 0 : 1;
     }
     return List.of(all.size(), blank);
   }
@@ -232,7 +232,7 @@ public final class HeadlessBrowser implements AutoCloseable {
 
   /** Returns the current HTML of the page. */
   public String dom() throws Exception {
-    return evaluate("document.documentElement.outerHTML").asText();
+    return evaluate("document.documentElement.outerHTML").asString("");
   }
 
   /** Evaluates an expression in the page. */
@@ -262,8 +262,8 @@ public final class HeadlessBrowser implements AutoCloseable {
           "Input.dispatchMouseEvent",
           JSON.createObjectNode()
               .put("type", type)
-              .put("x", at.path(0).asDouble())
-              .put("y", at.path(1).asDouble())
+              .put("x", at.path(0).asDouble(0))
+              .put("y", at.path(1).asDouble(0))
               .put("button", "left")
               .put("clickCount", 1));
     }
@@ -281,14 +281,14 @@ public final class HeadlessBrowser implements AutoCloseable {
         "Input.dispatchMouseEvent",
         JSON.createObjectNode()
             .put("type", "mouseMoved")
-            .put("x", at.path(0).asDouble() + x)
-            .put("y", at.path(1).asDouble() + y));
+            .put("x", at.path(0).asDouble(0) + x)
+            .put("y", at.path(1).asDouble(0) + y));
   }
 
   /** Saves a screenshot as a PNG file. */
   public void screenshot(Path file) throws Exception {
     JsonNode shot = call("Page.captureScreenshot", JSON.createObjectNode());
-    Files.write(file, Base64.getDecoder().decode(shot.path("data").asText()));
+    Files.write(file, Base64.getDecoder().decode(shot.path("data").asString("")));
   }
 
   /** Returns the errors in the console since the page was opened. */
@@ -319,8 +319,8 @@ public final class HeadlessBrowser implements AutoCloseable {
       CompletableFuture<JsonNode> waiting = answers.remove(message.path("id").asInt(-1));
       if (waiting != null) {
         waiting.complete(message.has("error") ? message.path("error") : message.path("result"));
-      } else if (message.path("method").asText().equals("Runtime.exceptionThrown")
-          || message.path("params").path("entry").path("level").asText().equals("error")) {
+      } else if (message.path("method").asString("").equals("Runtime.exceptionThrown")
+          || message.path("params").path("entry").path("level").asString("").equals("error")) {
         synchronized (errors) {
           errors.add(text);
         }

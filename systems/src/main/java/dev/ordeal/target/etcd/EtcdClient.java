@@ -2,7 +2,6 @@ package dev.ordeal.target.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JsonHttp;
 import dev.ordeal.harness.target.JsonRegisterClient;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** A client of one node, through etcd's JSON gateway. */
 final class EtcdClient extends JsonRegisterClient<JsonHttp> {
@@ -76,7 +76,7 @@ final class EtcdClient extends JsonRegisterClient<JsonHttp> {
         Map.of("requestPut", Map.of("key", base64(key), "value", base64(text)));
     return etcd.post("/v3/kv/txn", Map.of("compare", List.of(condition), "success", List.of(put)))
         .path("succeeded")
-        .asBoolean();
+        .asBoolean(false);
   }
 
   /** Returns a text as the gateway takes keys and values. */
@@ -86,6 +86,6 @@ final class EtcdClient extends JsonRegisterClient<JsonHttp> {
 
   /** Returns the value of a key-value pair. The gateway leaves an empty one out. */
   static String text(JsonNode pair) {
-    return new String(Base64.getDecoder().decode(pair.path("value").asText()), UTF_8);
+    return new String(Base64.getDecoder().decode(pair.path("value").asString("")), UTF_8);
   }
 }

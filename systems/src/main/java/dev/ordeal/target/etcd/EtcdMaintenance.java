@@ -1,11 +1,11 @@
 package dev.ordeal.target.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.JsonHttp;
 import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** The tasks of etcd's maintenance API. */
 final class EtcdMaintenance {
@@ -15,7 +15,7 @@ final class EtcdMaintenance {
 
   /** Drops all revisions before the node's present one. */
   static void compact(ClientView view) throws IOException, RefusedException, InterruptedException {
-    String revision = post(view, view.node(), STATUS, Map.of()).at("/header/revision").asText();
+    String revision = post(view, view.node(), STATUS, Map.of()).at("/header/revision").asString("");
     post(view, view.node(), "/v3/kv/compaction", Map.of("revision", revision, "physical", true));
   }
 
@@ -33,9 +33,9 @@ final class EtcdMaintenance {
       if (member.path("ID").equals(status.path("leader"))) {
         post(
             view,
-            member.path("name").asText(),
+            member.path("name").asString(""),
             "/v3/maintenance/transfer-leadership",
-            Map.of("targetID", status.at("/header/member_id").asText()));
+            Map.of("targetID", status.at("/header/member_id").asString("")));
         return;
       }
     }

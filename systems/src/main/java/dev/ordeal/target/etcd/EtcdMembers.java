@@ -1,6 +1,5 @@
 package dev.ordeal.target.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JsonHttp;
 import dev.ordeal.workload.RefusedException;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /** The members of a cluster, as one of its nodes knows them. */
 final class EtcdMembers {
@@ -29,7 +29,10 @@ final class EtcdMembers {
   /** Returns whether the node leads the cluster. */
   boolean isLeader() throws IOException, RefusedException, InterruptedException {
     JsonNode status = node.post("/v3/maintenance/status", Map.of());
-    return status.path("leader").asText().equals(status.path("header").path("member_id").asText());
+    return status
+        .path("leader")
+        .asString("")
+        .equals(status.path("header").path("member_id").asString(""));
   }
 
   private JsonNode list() throws IOException, RefusedException, InterruptedException {
@@ -39,7 +42,7 @@ final class EtcdMembers {
   /** Returns the names of the members. One that was added has none until its node has joined. */
   Set<String> names() throws IOException, RefusedException, InterruptedException {
     Set<String> names = new TreeSet<>();
-    list().forEach(member -> names.add(member.path("name").asText()));
+    list().forEach(member -> names.add(member.path("name").asString("")));
     names.remove("");
     return names;
   }
@@ -54,7 +57,7 @@ final class EtcdMembers {
     node.post("/v3/kv/range", Map.of("key", ANY_KEY));
     Map<String, String> ids = new TreeMap<>();
     for (JsonNode member : list()) {
-      ids.put(member.path("peerURLs").path(0).asText(), member.path("ID").asText());
+      ids.put(member.path("peerURLs").path(0).asString(""), member.path("ID").asString(""));
     }
     for (Map.Entry<String, String> member : ids.entrySet()) {
       if (!peerUrls.contains(member.getKey())) {

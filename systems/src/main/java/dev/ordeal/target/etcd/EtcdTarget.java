@@ -313,13 +313,13 @@ public record EtcdTarget(Settings settings)
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
     return Probe.ask(
-        () -> new JsonHttp(view.address(CLIENT)).get("/health").path("health").asBoolean());
+        () -> new JsonHttp(view.address(CLIENT)).get("/health").path("health").asBoolean(false));
   }
 
   @Override
   public CompletionStage<String> version(ClientView view) {
     return Probe.ask(
-        () -> new JsonHttp(view.address(CLIENT)).get("/version").path("etcdserver").asText());
+        () -> new JsonHttp(view.address(CLIENT)).get("/version").path("etcdserver").asString(""));
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.ordeal.target.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JsonHttp;
@@ -15,6 +13,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Executes an operation {@code txn} as programs use etcd's transactions: it reads all keys at once,
@@ -24,7 +24,7 @@ import java.util.Map;
  * writes is known. Lists show their order themselves.
  */
 final class EtcdTransactionClient extends BlockingClient<JsonHttp> {
-  private final JsonMapper json = new JsonMapper();
+  private final JsonMapper json = JsonMapper.builderWithJackson2Defaults().build();
   private final StoredText stored = new StoredText();
   private final HostPort node;
   private final boolean serializableReads;
@@ -107,7 +107,7 @@ final class EtcdTransactionClient extends BlockingClient<JsonHttp> {
     for (int i = 0; i < names.size(); i++) {
       JsonNode found = answers.path(i).path("response_range").path("kvs").path(0);
       Object value = found.isMissingNode() ? null : stored.json(EtcdClient.text(found));
-      held.put(names.get(i), new Held(value, found.path("mod_revision").asLong()));
+      held.put(names.get(i), new Held(value, found.path("mod_revision").asLong(0)));
     }
     return held;
   }
@@ -125,9 +125,9 @@ final class EtcdTransactionClient extends BlockingClient<JsonHttp> {
               Map.of("key", key(key, change.getKey()), "value", EtcdClient.base64(text))));
     }
     JsonNode answer = etcd.post("/v3/kv/txn", Map.of("compare", conditions, "success", puts));
-    if (!answer.path("succeeded").asBoolean()) {
+    if (!answer.path("succeeded").asBoolean(false)) {
       throw new RefusedException("refused: another client has changed what this one read");
     }
-    return answer.path("header").path("revision").asLong();
+    return answer.path("header").path("revision").asLong(0);
   }
 }

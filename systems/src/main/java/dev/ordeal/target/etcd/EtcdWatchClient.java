@@ -1,6 +1,5 @@
 package dev.ordeal.target.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JsonHttp;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Changes a key and watches it. The watch stays open between operations. etcd promises every event
@@ -51,12 +51,12 @@ final class EtcdWatchClient extends BlockingClient<EtcdWatchClient.Connection> {
       for (Optional<JsonNode> next = open.next(FIRST_MILLIS);
           next.isPresent();
           next = open.next(FURTHER_MILLIS)) {
-        long oldest = next.get().path("compact_revision").asLong();
+        long oldest = next.get().path("compact_revision").asLong(0);
         if (oldest > after + 1) {
           endWatch();
           return changes.isEmpty() ? watch(key, oldest - 1) : new Watched(after, changes);
         }
-        if (next.get().path("canceled").asBoolean()) {
+        if (next.get().path("canceled").asBoolean(false)) {
           throw new IOException("the watch was canceled: " + next.get());
         }
         next.get().path("events").forEach(event -> changes.add(change(event)));
@@ -86,8 +86,8 @@ final class EtcdWatchClient extends BlockingClient<EtcdWatchClient.Connection> {
   private static Watched.Change change(JsonNode event) {
     JsonNode pair = event.path("kv");
     return new Watched.Change(
-        pair.path("mod_revision").asLong(),
-        event.path("type").asText().equals("DELETE")
+        pair.path("mod_revision").asLong(0),
+        event.path("type").asString("").equals("DELETE")
             ? OptionalLong.empty()
             : OptionalLong.of(StoredText.number(EtcdClient.text(pair))));
   }
@@ -111,8 +111,8 @@ final class EtcdWatchClient extends BlockingClient<EtcdWatchClient.Connection> {
             : etcd.http.post(
                 "/v3/kv/put",
                 Map.of("key", key, "value", EtcdClient.base64(operation.value().toString())));
-    return deletes && answer.path("deleted").asLong() == 0
+    return deletes && answer.path("deleted").asLong(0) == 0
         ? null
-        : answer.path("header").path("revision").asLong();
+        : answer.path("header").path("revision").asLong(0);
   }
 }

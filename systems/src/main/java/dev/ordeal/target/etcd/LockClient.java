@@ -1,6 +1,5 @@
 package dev.ordeal.target.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JsonHttp;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Acquires and releases locks through one node. A lock is a key that etcd deletes when its lease
@@ -49,12 +49,13 @@ final class LockClient extends BlockingClient<JsonHttp> {
 
   private long acquire(JsonHttp etcd, String key)
       throws IOException, RefusedException, InterruptedException {
-    String id = etcd.post("/v3/lease/grant", Map.of("TTL", lease.toSeconds())).path("ID").asText();
+    String id =
+        etcd.post("/v3/lease/grant", Map.of("TTL", lease.toSeconds())).path("ID").asString("");
     Map<String, Object> put = Map.of("requestPut", Map.of("key", key, "value", "", "lease", id));
     return ifCreatedAt(0, etcd, key, put, "held by another client")
         .path("header")
         .path("revision")
-        .asLong();
+        .asLong(0);
   }
 
   /** Makes a change if the key was created at this revision, 0 if it must not exist. */
@@ -65,7 +66,7 @@ final class LockClient extends BlockingClient<JsonHttp> {
         Map.of("key", key, "target", "CREATE", "create_revision", revision);
     JsonNode answer =
         etcd.post("/v3/kv/txn", Map.of("compare", List.of(condition), "success", List.of(change)));
-    if (!answer.path("succeeded").asBoolean()) {
+    if (!answer.path("succeeded").asBoolean(false)) {
       throw new RefusedException(Call.REFUSED + otherwise);
     }
     return answer;

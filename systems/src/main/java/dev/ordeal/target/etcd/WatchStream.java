@@ -2,8 +2,6 @@ package dev.ordeal.target.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.target.HostPort;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,12 +12,15 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A watch through the JSON gateway. With HTTP/1.0, its answer is a plain series of lines. */
 final class WatchStream implements AutoCloseable {
   private static final int CONNECT_MILLIS = 1_000;
 
-  private final JsonMapper json = JsonMapper.builder().build();
+  private final JsonMapper json = JsonMapper.builderWithJackson2Defaults().build();
   private final Socket socket = new Socket();
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final InputStream in;
@@ -38,7 +39,7 @@ final class WatchStream implements AutoCloseable {
                   .formatted(node, body.length(), body)
                   .getBytes(UTF_8));
       in = new BufferedInputStream(socket.getInputStream());
-      if (next(CONNECT_MILLIS).filter(first -> first.path("created").asBoolean()).isEmpty()) {
+      if (next(CONNECT_MILLIS).filter(first -> first.path("created").asBoolean(false)).isEmpty()) {
         throw new IOException("the watch was not created");
       }
     } catch (IOException e) {
@@ -68,7 +69,12 @@ final class WatchStream implements AutoCloseable {
   }
 
   private JsonNode result(String text) throws IOException {
-    JsonNode result = json.readTree(text).path("result");
+    JsonNode result;
+    try {
+      result = json.readTree(text).path("result");
+    } catch (JacksonException e) {
+      throw new IOException(text, e);
+    }
     if (result.isMissingNode()) {
       throw new IOException(text);
     }

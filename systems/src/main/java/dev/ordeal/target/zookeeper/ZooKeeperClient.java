@@ -2,8 +2,6 @@ package dev.ordeal.target.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.harness.target.DamagedValueException;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.StoredText;
@@ -20,6 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.zookeeper.KeeperException.Code;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A client of one server, with a session of its own. The value of a key is the content of a znode,
@@ -36,7 +37,7 @@ final class ZooKeeperClient implements Client {
   /** How often an operation starts over because another client was faster. */
   private static final int ATTEMPTS = 20;
 
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
   private final StoredText stored = new StoredText();
   private final HostPort server;
   private final ZooKeeperReads reads;
@@ -74,7 +75,7 @@ final class ZooKeeperClient implements Client {
     return "/" + URLEncoder.encode(key == null ? SINGLE_KEY : key, UTF_8);
   }
 
-  private String text(Object value) throws JsonProcessingException {
+  private String text(Object value) throws JacksonException {
     return "".equals(value) ? "" : json.writeValueAsString(value);
   }
 
@@ -158,7 +159,7 @@ final class ZooKeeperClient implements Client {
           String content;
           try {
             content = text(pair.get(1));
-          } catch (JsonProcessingException e) {
+          } catch (JacksonException e) {
             return failed(operation, "not sent: " + e.getMessage());
           }
           CompletionStage<Reply> replaced =

@@ -1,10 +1,10 @@
 package dev.ordeal.harness.target;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.simulator.Architecture;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A static program that only waits. It keeps the container of the tests running, whose image may

@@ -1,7 +1,5 @@
 package dev.ordeal.harness.target;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.targetapi.request.SentRequests;
 import dev.ordeal.targetapi.request.SingleRequest;
 import dev.ordeal.workload.RefusedException;
@@ -10,6 +8,9 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Talks to a server that takes and returns JSON over HTTP. Waits for each answer, so it belongs in
@@ -20,7 +21,7 @@ public final class JsonHttp implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(1);
   private static final Duration ANSWER = Duration.ofSeconds(3);
 
-  private final JsonMapper json = JsonMapper.builder().build();
+  private final JsonMapper json = JsonMapper.builderWithJackson2Defaults().build();
   private final HostPort server;
   private final SentRequests sent = new SentRequests();
 
@@ -36,8 +37,8 @@ public final class JsonHttp implements AutoCloseable {
    *     TextConnection} has sent anything for the present operation of a {@link BlockingClient};
    *     outside of one, if this object has never sent anything. An operation that has changed
    *     something in another way must not pass it on.
-   * @throws IOException if there is no answer within three seconds, or none with status 200, 201 or
-   *     204
+   * @throws IOException if there is no answer within three seconds, or none in JSON with status
+   *     200, 201 or 204
    */
   public JsonNode get(String path) throws IOException, RefusedException, InterruptedException {
     return send(() -> SingleRequest.get(uri(path), CONNECT, ANSWER));
@@ -77,6 +78,8 @@ public final class JsonHttp implements AutoCloseable {
         throw new IOException("HTTP status " + answer.status() + ": " + answer.body());
       }
       return json.readTree(answer.body());
+    } catch (JacksonException e) {
+      throw new IOException("the answer is not JSON: " + e.getOriginalMessage(), e);
     } catch (ConnectException e) {
       connected = false;
       if (sent.any()) {

@@ -1,14 +1,14 @@
 package dev.ordeal.harness.target;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A client of a store that holds a text under each key. It stores each value as JSON, so that any
@@ -21,7 +21,9 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
   private static final String SINGLE_KEY = "x";
 
   private final JsonMapper json =
-      JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
+      JsonMapper.builderWithJackson2Defaults()
+          .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+          .build();
   private final StoredText stored = new StoredText();
 
   /**
@@ -117,7 +119,7 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
   }
 
   /** Returns the same text for equal values. */
-  private String text(Object value) throws JsonProcessingException, RefusedException {
+  private String text(Object value) throws JacksonException, RefusedException {
     if (value == null) {
       throw new RefusedException(
           "null cannot be stored, because it stands for a key without value");

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.target;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.TransactionWorkloads;
 import java.io.IOException;
@@ -10,13 +9,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Executes operations {@code txn}. Each list or register is a row with its value as JSON text. A
  * list has no brackets there, so that an append only adds a comma and the element.
  */
 public final class SqlTransactions {
-  private final JsonMapper json = new JsonMapper();
+  private final JsonMapper json = JsonMapper.builderWithJackson2Defaults().build();
   private final StoredText stored = new StoredText();
   private final boolean lists;
   private final Read read;

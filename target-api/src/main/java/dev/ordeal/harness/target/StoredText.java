@@ -1,15 +1,17 @@
 package dev.ordeal.harness.target;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.JsonValue;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the texts that clients have stored, or throws a {@link DamagedValueException}. */
 public final class StoredText {
   // A simulated client may have another copy of Jackson, so no method may take one of its types.
   private final JsonMapper json =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+      JsonMapper.builderWithJackson2Defaults()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
 
   /** Creates a reader for one client. */
   public StoredText() {}
@@ -18,7 +20,7 @@ public final class StoredText {
   public Object json(String text) {
     try {
       return JsonValue.canonical(json.readValue(text, Object.class));
-    } catch (JsonProcessingException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       throw new DamagedValueException(text, e);
     }
   }

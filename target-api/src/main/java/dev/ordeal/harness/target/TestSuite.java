@@ -1,6 +1,5 @@
 package dev.ordeal.harness.target;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.report.secret.Secrets;
 import java.io.File;
@@ -14,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The ordinary tests of a Compose file, which know nothing of faults.

@@ -1,9 +1,5 @@
 package dev.ordeal.targetapi.file;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.targetapi.request.SingleRequest.Answer;
 import dev.ordeal.targetapi.yaml.Fields;
 import dev.ordeal.targetapi.yaml.Value;
@@ -15,11 +11,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** Decides what an HTTP answer means. Rules about the body come before plain statuses. */
 record HttpAnswers(List<Rule> rules) {
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   /** The meaning of an answer; in a file, the key of its rules. */
   enum Meaning {
@@ -100,14 +100,14 @@ record HttpAnswers(List<Rule> rules) {
     }
     return wanted == null
         ? found.isNull() || found.isMissingNode()
-        : wanted.equals(found.textValue());
+        : wanted.equals(found.stringValue(null));
   }
 
   /** Returns the body; a missing node if it is not JSON. */
   static JsonNode json(Answer answer) {
     try {
       return JSON.readTree(answer.body());
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return MissingNode.getInstance();
     }
   }

@@ -2,10 +2,6 @@ package dev.ordeal.targetapi.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.targetapi.request.SingleRequest;
 import dev.ordeal.targetapi.yaml.Fields;
 import dev.ordeal.targetapi.yaml.Value;
@@ -23,6 +19,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An HTTP request with placeholders. Each value is escaped for the part of the request that it is
@@ -165,7 +165,7 @@ final class HttpRequestTemplate {
     if (plain instanceof Number number) {
       return JSON.numberNode(new BigDecimal(number.toString()));
     }
-    return plain == null ? JSON.nullNode() : JSON.textNode(plain.toString());
+    return plain == null ? JSON.nullNode() : JSON.stringNode(plain.toString());
   }
 
   private static String inUrl(String text) {

@@ -1,6 +1,5 @@
 package dev.ordeal.targetapi.file;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.DamagedValueException;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.RefusedLogin;
@@ -16,6 +15,7 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Sends the requests of an {@link HttpApi}, each once and over a connection of its own. */
 final class HttpStoreClient extends TemplateClient<AutoCloseable> {
@@ -88,7 +88,7 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
       if (value.isNull()) {
         return null;
       }
-      text = value.isTextual() ? value.textValue() : value.toString();
+      text = value.isString() ? value.stringValue(null) : value.toString();
     }
     try {
       return api.base64()
@@ -155,7 +155,7 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
     String place = api.version().orElseThrow();
     if (place.startsWith("/")) {
       JsonNode version = field(answer, place);
-      return version.isNumber() ? version.numberValue() : version.asText();
+      return version.isNumber() ? version.numberValue() : version.asString("");
     }
     String header = answer.headers().get(place.toLowerCase(Locale.ROOT));
     if (header == null) {

@@ -2,10 +2,6 @@ package dev.ordeal.targetapi.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.history.Call;
@@ -23,6 +19,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Passes each operation to a program of its own as a line of JSON, and reads one line back. */
 final class ProgramClient extends BlockingClient<ProgramClient.Running>
@@ -31,7 +31,9 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
 
   /** Sorts the fields of objects, so that equal values give equal texts. */
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
+      JsonMapper.builderWithJackson2Defaults()
+          .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+          .build();
 
   /** The functions whose result is the value that they were called with. */
   private static final Set<String> CHANGES =
@@ -131,8 +133,8 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
     JsonNode answer = ask(running, operation);
     String error =
         Exchange.shortened(
-            LoginErrors.marked(answer.path("error").asText("the program gave no error")));
-    return switch (answer.path("type").asText()) {
+            LoginErrors.marked(answer.path("error").asString("the program gave no error")));
+    return switch (answer.path("type").asString("")) {
       case "ok" -> {
         if (CHANGES.contains(operation.f())) {
           yield operation.value();
@@ -172,7 +174,7 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
     JsonNode answer;
     try {
       answer = JSON.readTree(line);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IOException("the answer is not JSON; print everything else to standard error", e);
     }
     if (!answer.path("id").isIntegralNumber() || answer.path("id").longValue() != requests) {

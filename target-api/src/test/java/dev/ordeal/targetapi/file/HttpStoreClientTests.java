@@ -3,7 +3,6 @@ package dev.ordeal.targetapi.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.history.EventType;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The client over HTTP, against a server that answers as it is told. */
 class HttpStoreClientTests {
@@ -113,8 +113,8 @@ class HttpStoreClientTests {
       assertThat(write.path().substring(1) + write.query().substring(2)).matches("[\\w%]+");
       assertThat(URLDecoder.decode(write.path(), UTF_8)).isEqualTo("/" + text);
       assertThat(URLDecoder.decode(write.query(), UTF_8)).isEqualTo("v=" + stored);
-      assertThat(json.readTree(write.body()).path("k").textValue()).isEqualTo("my/" + text);
-      assertThat(json.readTree(write.body()).path("v").textValue()).isEqualTo(stored);
+      assertThat(json.readTree(write.body()).path("k").stringValue(null)).isEqualTo("my/" + text);
+      assertThat(json.readTree(write.body()).path("v").stringValue(null)).isEqualTo(stored);
       assertThat(requests.get(1).body()).matches("v=[\\w%]+");
       assertThat(URLDecoder.decode(requests.get(1).body(), UTF_8)).isEqualTo("v=" + stored);
     }

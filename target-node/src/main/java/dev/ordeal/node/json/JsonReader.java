@@ -1,18 +1,19 @@
 package dev.ordeal.node.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonFactoryBuilder;
 
 /**
  * Reads one JSON value into plain Java values.
@@ -44,7 +45,7 @@ public final class JsonReader {
    * @throws JsonException if they are not exactly one JSON value
    */
   public static Object read(byte[] bytes) throws JsonException {
-    try (JsonParser parser = FACTORY.createParser(bytes)) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes)) {
       if (parser.nextToken() == null) {
         throw new JsonException("expected a JSON value, found nothing");
       }
@@ -53,7 +54,7 @@ public final class JsonReader {
         throw new JsonException("expected the end after the JSON value" + at(parser));
       }
       return value;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       var location = e.getLocation();
       String where =
           location == null
@@ -69,7 +70,7 @@ public final class JsonReader {
     return switch (parser.currentToken()) {
       case START_OBJECT -> object(parser);
       case START_ARRAY -> array(parser);
-      case VALUE_STRING -> text(parser, parser.getText());
+      case VALUE_STRING -> text(parser, parser.getString());
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser);
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
@@ -98,7 +99,7 @@ public final class JsonReader {
 
   private static BigDecimal number(JsonParser parser) throws IOException, JsonException {
     try {
-      BigDecimal number = new BigDecimal(parser.getText());
+      BigDecimal number = new BigDecimal(parser.getString());
       // Otherwise the canonical form, which has no trailing zeroes, could not be written or read.
       if (number.stripTrailingZeros().scale() != Integer.MIN_VALUE) {
         return number;

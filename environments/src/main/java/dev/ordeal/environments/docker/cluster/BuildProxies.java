@@ -1,12 +1,12 @@
 package dev.ordeal.environments.docker.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.EnvironmentException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The proxies in Docker's {@code config.json}. The command {@code docker} passes them to a build as
@@ -26,7 +26,7 @@ public record BuildProxies(Path config) {
     JsonNode proxies = all.path(all.has(host) ? host : "default");
     Map<String, String> arguments = new TreeMap<>();
     for (String kind : KINDS) {
-      String value = proxies.path(kind + "Proxy").asText("");
+      String value = proxies.path(kind + "Proxy").asString("");
       if (!value.isEmpty()) {
         arguments.put(kind + "_proxy", value);
         arguments.put(kind.toUpperCase(Locale.ROOT) + "_PROXY", value);

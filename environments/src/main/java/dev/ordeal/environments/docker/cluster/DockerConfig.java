@@ -1,7 +1,5 @@
 package dev.ordeal.environments.docker.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Sha256;
@@ -10,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The folder with the settings of the command {@code docker}. */
 public record DockerConfig(Path folder) {
@@ -79,7 +79,7 @@ public record DockerConfig(Path folder) {
     String name =
         variable(CONTEXT).isPresent()
             ? variable(CONTEXT).get()
-            : read(file(), "Docker's context").path("currentContext").asText("");
+            : read(file(), "Docker's context").path("currentContext").asString("");
     if (name.isEmpty() || name.equals(DEFAULT_CONTEXT)) {
       return Optional.empty();
     }
@@ -87,7 +87,7 @@ public record DockerConfig(Path folder) {
     String address =
         read(folder.resolve("contexts/meta/" + id + "/meta.json"), "Docker's context")
             .at("/Endpoints/docker/Host")
-            .asText("");
+            .asString("");
     if (address.isEmpty()) {
       throw new EnvironmentException(
           "Docker's context '%s' does not exist in %s: choose one of 'docker context ls'"
@@ -104,7 +104,8 @@ public record DockerConfig(Path folder) {
    */
   static JsonNode read(Path file, String wanted) throws EnvironmentException {
     try {
-      return Json.JSON.readTree(Files.isReadable(file) ? Files.readString(file) : "{}");
+      return Json.checked(
+          () -> Json.JSON.readTree(Files.isReadable(file) ? Files.readString(file) : "{}"));
     } catch (IOException e) {
       // Without the cause, which quotes the file: it may hold passwords.
       throw new EnvironmentException(

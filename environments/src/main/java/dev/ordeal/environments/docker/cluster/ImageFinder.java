@@ -156,7 +156,7 @@ public final class ImageFinder {
       Json.JSON
           .readTree(options.getOrDefault("buildargs", "{}"))
           .properties()
-          .forEach(each -> build.withBuildArg(each.getKey(), each.getValue().asText()));
+          .forEach(each -> build.withBuildArg(each.getKey(), each.getValue().asString("")));
       return ofEngine(build.start().awaitImageId(), name).orElseThrow();
     } catch (RuntimeException e) {
       throw new EnvironmentException(

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.environments.Containers;
 import dev.ordeal.environments.EnvironmentException;
@@ -30,6 +29,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import org.testcontainers.containers.ContainerState;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The containers of a Compose project that was started to run its test commands. */
 final class CommandContainers implements AutoCloseable {

@@ -1,9 +1,5 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.stack.ComposeService;
 import dev.ordeal.report.secret.Secrets;
@@ -18,6 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The output of {@code compose config}, in which includes, variables and relative paths are
@@ -57,7 +57,7 @@ record ComposeConfig(ObjectNode root) {
         if (service.getValue().get(key) instanceof ObjectNode mapping) {
           mapping.remove(leftOut);
         } else if (service.getValue().get(key) instanceof ArrayNode list) {
-          list.removeIf(link -> leftOut.contains(serviceIn(link.asText())));
+          list.removeIf(link -> leftOut.contains(serviceIn(link.asString(""))));
         }
       }
       for (String key : List.of("volumes_from", "network_mode", "pid", "ipc")) {
@@ -114,7 +114,7 @@ record ComposeConfig(ObjectNode root) {
     if (plain instanceof BigDecimal && NUMBER.matcher(value.scalar()).matches()) {
       return nodes.numberNode(new BigDecimal(value.scalar()));
     }
-    return plain == null ? nodes.nullNode() : nodes.textNode(value.scalar());
+    return plain == null ? nodes.nullNode() : nodes.stringNode(value.scalar());
   }
 
   Map<String, ObjectNode> services() {
@@ -132,9 +132,7 @@ record ComposeConfig(ObjectNode root) {
   static Map<String, ObjectNode> section(ObjectNode parent, String key) {
     Map<String, ObjectNode> entries = new TreeMap<>();
     if (parent.get(key) instanceof ObjectNode section) {
-      section
-          .fieldNames()
-          .forEachRemaining(name -> entries.put(name, section.withObjectProperty(name)));
+      section.propertyNames().forEach(name -> entries.put(name, section.withObjectProperty(name)));
     }
     return entries;
   }
@@ -143,22 +141,22 @@ record ComposeConfig(ObjectNode root) {
   static List<String> texts(JsonNode node) {
     if (node.isObject()) {
       return node.propertyStream()
-          .map(each -> each.getKey() + "=" + each.getValue().asText())
+          .map(each -> each.getKey() + "=" + each.getValue().asString(""))
           .toList();
     }
-    return node.isTextual()
-        ? List.of(node.asText())
-        : node.valueStream().map(JsonNode::asText).toList();
+    return node.isString()
+        ? List.of(node.asString(""))
+        : node.valueStream().map(each -> each.asString("")).toList();
   }
 
   /** Returns whether Compose expects a network or volume to exist already. */
   static boolean isExternal(JsonNode definition) {
-    return definition.path("external").asBoolean() || definition.path("external").isObject();
+    return definition.path("external").asBoolean(false) || definition.path("external").isObject();
   }
 
   /** Makes a network or volume with a fixed name external, so that Compose never recreates it. */
   static void keep(ObjectNode definition, String project) {
-    if (definition.has("name") && !definition.get("name").asText().startsWith(project)) {
+    if (definition.has("name") && !definition.get("name").asString("").startsWith(project)) {
       definition.retain("name").put("external", true);
     }
   }
@@ -166,7 +164,7 @@ record ComposeConfig(ObjectNode root) {
   /** Returns the name that the file gives to a network or volume, or else its key. */
   static String name(String key, JsonNode definition, String project) {
     String name =
-        definition.path("external").path("name").asText(definition.path("name").asText(key));
+        definition.path("external").path("name").asString(definition.path("name").asString(key));
     return name.equals(project + "_" + key) ? key : name;
   }
 }

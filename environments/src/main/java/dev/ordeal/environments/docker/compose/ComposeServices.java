@@ -1,6 +1,5 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.environments.ClusterPlan;
 import dev.ordeal.environments.Deployment;
@@ -32,6 +31,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The Compose services that are a trial's nodes. They come from a file, and are then started for

@@ -1,7 +1,5 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
@@ -10,6 +8,8 @@ import dev.ordeal.environments.docker.cluster.EngineEndpoint;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Gives a new replica the number of the one that it replaces. Compose counts on from the highest
@@ -36,11 +36,11 @@ final class ContainerRenumbering implements AutoCloseable {
     JsonNode original =
         send(DockerHttpClient.Request.builder().method(Method.GET), "/containers/" + id + "/json");
     String shortId = id.substring(0, SHORT_ID);
-    String formerName = original.path("Name").asText().substring(1);
+    String formerName = original.path("Name").asString("").substring(1);
     ObjectNode twin = (ObjectNode) original.get("Config");
     twin.set("HostConfig", original.get("HostConfig"));
     twin.withObjectProperty("Labels").put(ProjectContainers.NUMBER, number);
-    if (twin.path("Hostname").asText().equals(shortId)) {
+    if (twin.path("Hostname").asString("").equals(shortId)) {
       twin.remove("Hostname");
     }
     Map<String, ObjectNode> networks =
@@ -49,18 +49,19 @@ final class ContainerRenumbering implements AutoCloseable {
       if (!endpoint.path("Aliases").isEmpty()) {
         endpoint
             .withArrayProperty("Aliases")
-            .removeIf(alias -> alias.asText().equals(shortId) || alias.asText().equals(formerName))
+            .removeIf(alias ->
+                alias.asString("").equals(shortId) || alias.asString("").equals(formerName))
             .add(name);
       }
     }
     // Before Docker 25, a container is created with one network, and joins the others afterwards.
-    String first = original.at("/HostConfig/NetworkMode").asText();
+    String first = original.at("/HostConfig/NetworkMode").asString("");
     if (networks.containsKey(first)) {
       twin.putObject("NetworkingConfig")
           .putObject("EndpointsConfig")
           .set(first, networks.remove(first));
     }
-    String created = post("/containers/create?name=" + name, twin).path("Id").asText();
+    String created = post("/containers/create?name=" + name, twin).path("Id").asString("");
     for (Map.Entry<String, ObjectNode> each : networks.entrySet()) {
       post(
           "/networks/" + each.getKey() + "/connect",
@@ -83,10 +84,10 @@ final class ContainerRenumbering implements AutoCloseable {
   private JsonNode send(DockerHttpClient.Request.Builder request, String path)
       throws IOException, EnvironmentException {
     try (DockerHttpClient.Response response = http.execute(request.path(path).build())) {
-      JsonNode answer = Json.JSON.readTree(response.getBody().readAllBytes());
+      JsonNode answer = Json.checked(() -> Json.JSON.readTree(response.getBody().readAllBytes()));
       if (response.getStatusCode() >= FIRST_ERROR_STATUS) {
         throw new EnvironmentException(
-            "cannot give a new replica its number: " + answer.path("message").asText());
+            "cannot give a new replica its number: " + answer.path("message").asString(""));
       }
       return answer;
     }

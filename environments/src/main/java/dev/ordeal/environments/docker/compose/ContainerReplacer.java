@@ -1,6 +1,5 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.environments.EnvironmentException;
@@ -20,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Replaces single containers of a trial's own Compose project. Compose itself would replace all
@@ -212,8 +212,8 @@ final class ContainerReplacer {
     // Compose writes these into the new container too.
     for (String key : List.of("configs", "secrets")) {
       keys.path(key)
-          .forEach(
-              each -> paths.remove(each.path("target").asText("/" + each.path("source").asText())));
+          .forEach(each ->
+              paths.remove(each.path("target").asString("/" + each.path("source").asString(""))));
     }
     return List.copyOf(paths);
   }

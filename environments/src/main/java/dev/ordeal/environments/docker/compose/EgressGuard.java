@@ -2,7 +2,6 @@ package dev.ordeal.environments.docker.compose;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
 import dev.ordeal.environments.EnvironmentException;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Refuses each connection that leaves the networks of one project, unless its host is shared. The
@@ -107,7 +107,7 @@ final class EgressGuard implements AutoCloseable {
       ComposeConfig config, Collection<ObjectNode> networks, HelperContainers helpers)
       throws EnvironmentException {
     extraHosts = ExtraHost.of(config);
-    boolean hasIpv6 = networks.stream().anyMatch(each -> each.path("enable_ipv6").asBoolean());
+    boolean hasIpv6 = networks.stream().anyMatch(each -> each.path("enable_ipv6").asBoolean(false));
     program.start(
         project.client(),
         helpers.guarding(project, prefix),
@@ -125,7 +125,7 @@ final class EgressGuard implements AutoCloseable {
     for (ObjectNode network : networks) {
       network.withObjectProperty("driver_opts").put(BRIDGE_NAME, prefix + number++);
       // The engine may have IPv6 as its default.
-      network.put("enable_ipv6", network.path("enable_ipv6").asBoolean());
+      network.put("enable_ipv6", network.path("enable_ipv6").asBoolean(false));
     }
     config.services().values().forEach(this::keepDownAfterReboot);
   }
@@ -151,7 +151,7 @@ final class EgressGuard implements AutoCloseable {
 
   /** The engine cannot restart a container that mounts the guard's marker once that is gone. */
   private void keepDownAfterReboot(ObjectNode service) {
-    if (!service.path("restart").asText("no").equals("no")
+    if (!service.path("restart").asString("no").equals("no")
         || service.path("deploy").has("restart_policy")) {
       service
           .withArrayProperty("volumes")
@@ -198,12 +198,12 @@ final class EgressGuard implements AutoCloseable {
     return Stream.concat(
             config.services().entrySet().stream()
                 .filter(each ->
-                    !each.getValue().path("network_mode").asText().matches("|none|service:.*"))
+                    !each.getValue().path("network_mode").asString("").matches("|none|service:.*"))
                 .map(each -> "service " + each.getKey() + " is in a network of yours"),
             ComposeConfig.section(config.root(), "networks").entrySet().stream()
                 .filter(each ->
                     ComposeConfig.isExternal(each.getValue())
-                        || !each.getValue().path("driver").asText().matches("|bridge"))
+                        || !each.getValue().path("driver").asString("").matches("|bridge"))
                 .map(each -> "the copies use your network " + each.getKey()))
         .findFirst();
   }

@@ -1,12 +1,12 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.EnvironmentException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Offers the services of inactive profiles to {@code docker compose run} in tests on the host. Most

@@ -1,10 +1,10 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.EnvironmentException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Refuses the keys of a Compose file that its isolation has not considered. A newer Compose may

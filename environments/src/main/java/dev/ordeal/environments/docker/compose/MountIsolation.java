@@ -1,8 +1,5 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.stack.VolumeMount;
 import java.io.IOException;
@@ -15,6 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Gives a trial new volumes, and copies of the files and external volumes that it could change. */
 final class MountIsolation {
@@ -55,7 +55,7 @@ final class MountIsolation {
             }
           }
           for (JsonNode device : service.path("devices")) {
-            String source = device.path("source").asText(device.asText().split(":", -1)[0]);
+            String source = device.path("source").asString(device.asString("").split(":", -1)[0]);
             if (hasType(Path.of(source), BLOCK_DEVICE)) {
               sharing.require(source, "service %s has the disk %s".formatted(name, source));
             }
@@ -86,7 +86,7 @@ final class MountIsolation {
           mount.changesFiles(),
           entry instanceof ObjectNode keys
               ? copy -> keys.put("source", copy)
-              : copy -> mounts.set(index, copy + entry.asText().substring(source.length())));
+              : copy -> mounts.set(index, copy + entry.asString("").substring(source.length())));
     }
   }
 
@@ -94,17 +94,19 @@ final class MountIsolation {
     JsonNode options = definition.path("driver_opts");
     if (ComposeConfig.isExternal(definition)) {
       externals.add(new External(name, definition));
-    } else if (!definition.path("driver").asText("local").equals("local")) {
+    } else if (!definition.path("driver").asString("local").equals("local")) {
       sharing.require(
-          name, "volume %s has the driver %s".formatted(name, definition.get("driver").asText()));
-    } else if (options.path("o").asText().matches("(.*,)?r?bind(,.*)?")) {
+          name,
+          "volume %s has the driver %s".formatted(name, definition.get("driver").asString("")));
+    } else if (options.path("o").asString("").matches("(.*,)?r?bind(,.*)?")) {
       bind(
           "volume " + name,
-          options.path("device").asText(),
+          options.path("device").asString(""),
           true,
           copy -> ((ObjectNode) options).put("device", copy));
-    } else if (options.has("device") && !options.path("type").asText().equals("tmpfs")) {
-      sharing.require(name, "volume %s is on %s".formatted(name, options.get("device").asText()));
+    } else if (options.has("device") && !options.path("type").asString("").equals("tmpfs")) {
+      sharing.require(
+          name, "volume %s is on %s".formatted(name, options.get("device").asString("")));
     }
     definition.retain("driver_opts");
   }

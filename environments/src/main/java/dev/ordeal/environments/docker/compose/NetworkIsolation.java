@@ -1,12 +1,12 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.EnvironmentException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes each network of a Compose file a new bridge of the trial's project.
@@ -47,14 +47,14 @@ record NetworkIsolation(ComposeConfig config, String project, Sharing sharing, L
             .map(service -> service.path("networks").path(key))
             .anyMatch(member -> member.has("ipv4_address") || member.has("ipv6_address"));
     if (ComposeConfig.isExternal(network)
-        || !network.path("driver").asText().matches("|bridge|overlay")) {
+        || !network.path("driver").asString("").matches("|bridge|overlay")) {
       if (hasFixedAddresses) {
         sharing.require(name, "services have fixed addresses in your network " + name);
       }
       network.remove("ipam");
     }
     for (JsonNode range : network.path("ipam").path("config")) {
-      String subnet = range.path("subnet").asText();
+      String subnet = range.path("subnet").asString("");
       Optional<Subnet> other =
           Subnet.parse(subnet, name)
               .flatMap(own -> taken.stream().filter(own::overlaps).findFirst());

@@ -1,8 +1,5 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.LaunchProgress;
@@ -29,6 +26,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the simulation needs of Compose files: their configuration, and the services' images. */
 public final class ResolvedCompose {
@@ -85,8 +85,8 @@ public final class ResolvedCompose {
         JsonNode values =
             unescaped(
                 file.variables(
-                    open.stream().map(each -> each.get("environment").asText()).toList()));
-        open.forEach(each -> each.set("content", values.get(each.get("environment").asText())));
+                    open.stream().map(each -> each.get("environment").asString("")).toList()));
+        open.forEach(each -> each.set("content", values.get(each.get("environment").asString(""))));
       }
     }
     return tree;
@@ -102,7 +102,7 @@ public final class ResolvedCompose {
     if (node.isArray()) {
       return nodes.arrayNode().addAll(node.valueStream().map(ResolvedCompose::unescaped).toList());
     }
-    return node.isTextual() ? nodes.textNode(node.asText().replace("$$", "$")) : node;
+    return node.isString() ? nodes.stringNode(node.asString("").replace("$$", "$")) : node;
   }
 
   /** Returns the folder of the project. */
@@ -143,7 +143,7 @@ public final class ResolvedCompose {
       if (builder.isEmpty()) {
         images.put(name, named(each.getValue(), finder));
       } else {
-        String saved = each.getValue().path("image").asText(savedName(name, finder.archives()));
+        String saved = each.getValue().path("image").asString(savedName(name, finder.archives()));
         finder
             .archives()
             .find(saved)
@@ -163,7 +163,7 @@ public final class ResolvedCompose {
       images.put(
           each.getKey(),
           finder
-              .ofEngine(each.getValue().get("image").asText(), words)
+              .ofEngine(each.getValue().get("image").asString(""), words)
               .orElseThrow(
                   () -> new EnvironmentException("Compose has not built the image " + words)));
     }
@@ -177,7 +177,7 @@ public final class ResolvedCompose {
     Engine engine = DockerEngine.find();
     ObjectNode keys = config.services().get(service);
     Optional<ObjectNode> built = builder(keys).map(ResolvedCompose::underOwnTag);
-    String image = built.orElse(keys).path("image").asText();
+    String image = built.orElse(keys).path("image").asString("");
     if (built.isPresent()) {
       build(Map.of(service, built.get()), engine, progress);
     }
@@ -198,8 +198,8 @@ public final class ResolvedCompose {
 
   private static CachedImage named(ObjectNode service, ImageFinder finder)
       throws EnvironmentException {
-    String image = service.path("image").asText();
-    if (!service.path("pull_policy").asText().equals("never")) {
+    String image = service.path("image").asString("");
+    if (!service.path("pull_policy").asString("").equals("never")) {
       return finder.get(image);
     }
     return finder
@@ -214,7 +214,7 @@ public final class ResolvedCompose {
     if (service.has("build")) {
       return Optional.of(service);
     }
-    String image = ImageName.normal(service.path("image").asText());
+    String image = ImageName.normal(service.path("image").asString(""));
     return config.services().values().stream()
         .filter(other -> other.has("build"))
         .filter(other ->

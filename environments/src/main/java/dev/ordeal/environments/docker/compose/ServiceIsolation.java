@@ -1,8 +1,5 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.environments.egress.SharedHosts;
 import dev.ordeal.environments.stack.PortMapping;
 import java.net.InetAddress;
@@ -18,6 +15,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Rewrites services so that they use none of the user's containers, image tags and ports. */
 final class ServiceIsolation {
@@ -89,10 +89,10 @@ final class ServiceIsolation {
     }
     int count = 0;
     for (ObjectNode service : services.values()) {
-      if (!service.path("pull_policy").asText().matches("never|build")) {
+      if (!service.path("pull_policy").asString("").matches("never|build")) {
         service.remove("pull_policy");
       }
-      ObjectNode build = builds.get(tag(service.path("image").asText()));
+      ObjectNode build = builds.get(tag(service.path("image").asString("")));
       if (build != null) {
         service.putIfAbsent("build", build);
         service.put("image", project + "-image-" + count++);
@@ -106,7 +106,7 @@ final class ServiceIsolation {
 
   private void namespaces(String name, ObjectNode service) {
     for (String key : List.of("network_mode", "pid", "ipc")) {
-      String mode = service.path(key).asText();
+      String mode = service.path(key).asString("");
       String why = "service %s has '%s: %s'".formatted(name, key, mode);
       if (mode.equals(HOST)) {
         sharing.require(HOST, why);
@@ -169,7 +169,7 @@ final class ServiceIsolation {
                 || !(sharing.hosts().mentions(word) || sharing.hosts().mentions(HOST)))
         .forEach(address ->
             sharing.require(HOST, "service %s names this machine (%s)".formatted(name, address)));
-    if (service.has("provider") || service.path("use_api_socket").asBoolean()) {
+    if (service.has("provider") || service.path("use_api_socket").asBoolean(false)) {
       sharing.require(HOST, "service %s has 'provider' or 'use_api_socket'".formatted(name));
     }
   }
@@ -187,7 +187,7 @@ final class ServiceIsolation {
     // Compose 2 passes a range on as it is, and docker-java cannot read such a container.
     Set<String> exposed = new TreeSet<>();
     take(service, "expose")
-        .forEach(entry -> exposed.addAll(PortMapping.of(TextNode.valueOf(entry)).exposed()));
+        .forEach(entry -> exposed.addAll(PortMapping.of(StringNode.valueOf(entry)).exposed()));
     for (JsonNode port : ports) {
       PortMapping mapping = PortMapping.of(port);
       String published = mapping.published().orElse("");
@@ -210,10 +210,10 @@ final class ServiceIsolation {
             List.of(
                 name,
                 "0.0.0.0",
-                service.path("hostname").asText(),
-                service.path("container_name").asText()));
+                service.path("hostname").asString(""),
+                service.path("container_name").asString("")));
     for (JsonNode network : service.path("networks")) {
-      own.add(network.path("ipv4_address").asText());
+      own.add(network.path("ipv4_address").asString(""));
       own.addAll(ComposeConfig.texts(network.path("aliases")));
     }
     return ADVERTISED

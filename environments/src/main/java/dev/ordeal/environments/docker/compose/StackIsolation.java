@@ -1,10 +1,10 @@
 package dev.ordeal.environments.docker.compose;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.EnvironmentException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sets a trial's project apart from the user's containers, networks and data.

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.simulated.container;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.environments.simulated.worker.WorkerHost;
 import dev.ordeal.simulator.Architecture;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Looks settings up in the table of {@link ContainerSetting}, and collects the differences from
@@ -41,7 +41,7 @@ public final class SettingsCheck {
   /** Returns the names of those settings of a container that are refused. */
   public List<String> ofContainer(JsonNode settings) {
     Stream<String> emulated =
-        Stream.of(settings.path("platform").asText())
+        Stream.of(settings.path("platform").asString(""))
             .filter(SettingsCheck::needsEmulation)
             .map("platform: "::concat);
     return Stream.concat(below("", "", settings), emulated).distinct().toList();
@@ -96,7 +96,9 @@ public final class SettingsCheck {
     Optional<Rule> byValue =
         own.stream()
             .filter(rule ->
-                rule.values.filter(values -> values.matcher(value.asText()).matches()).isPresent())
+                rule.values
+                    .filter(values -> values.matcher(value.asString("")).matches())
+                    .isPresent())
             .findFirst();
     if (byValue.isEmpty() && !isSet) {
       return Stream.empty();
@@ -106,7 +108,7 @@ public final class SettingsCheck {
             .or(() -> own.stream().filter(rule -> rule.values.isEmpty()).findFirst())
             .map(Rule::row)
             .orElse(ContainerSetting.OTHERS);
-    String shown = dependsOnValue ? name + ": " + value.asText() : name;
+    String shown = dependsOnValue ? name + ": " + value.asString("") : name;
     if (row.treatment == ContainerSetting.Treatment.NOTED) {
       note(row, shown);
     }
@@ -114,7 +116,7 @@ public final class SettingsCheck {
   }
 
   private static boolean isOff(JsonNode value) {
-    return value.isContainerNode() ? value.isEmpty() : value.asText().matches("|null|false|0");
+    return value.isContainer() ? value.isEmpty() : value.asString("").matches("|null|false|0");
   }
 
   /** Notes how the mounts of a container, by their paths, differ from Docker's. */

@@ -1,7 +1,5 @@
 package dev.ordeal.environments.simulated.image;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.Sha256;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the output of {@code docker save} or an OCI image layout, and verifies its digests. */
 record ImageArchive(ArchiveFiles files) {
@@ -35,7 +35,7 @@ record ImageArchive(ArchiveFiles files) {
           images.add(
               image(
                   ImageConfig.texts(each.path("RepoTags")),
-                  each.path("Config").asText(),
+                  each.path("Config").asString(""),
                   ImageConfig.texts(each.path("Layers"))));
         }
       }
@@ -50,9 +50,9 @@ record ImageArchive(ArchiveFiles files) {
 
   private static List<String> names(JsonNode annotations, String repository) {
     JsonNode full = annotations.path("io.containerd.image.name");
-    String reference = annotations.path("org.opencontainers.image.ref.name").asText("latest");
-    return full.isTextual()
-        ? List.of(full.asText())
+    String reference = annotations.path("org.opencontainers.image.ref.name").asString("latest");
+    return full.isString()
+        ? List.of(full.asString(""))
         : List.of(reference, repository + ":" + reference);
   }
 
@@ -62,11 +62,11 @@ record ImageArchive(ArchiveFiles files) {
       throws IOException {
     if (depth > INDEX_DEPTH_MAX
         || !files.has(blob(descriptor))
-        || descriptor.at("/platform/os").asText().equals("unknown")) {
+        || descriptor.at("/platform/os").asString("").equals("unknown")) {
       return;
     }
     List<String> names = new ArrayList<>(inherited);
-    names.add("@" + descriptor.path("digest").asText());
+    names.add("@" + descriptor.path("digest").asString(""));
     JsonNode manifest = json(blob(descriptor));
     for (JsonNode each : manifest.path("manifests")) {
       collect(each, names, depth + 1, images);
@@ -81,7 +81,7 @@ record ImageArchive(ArchiveFiles files) {
   }
 
   private static String blob(JsonNode descriptor) {
-    return "blobs/" + descriptor.path("digest").asText("none").replace(':', '/');
+    return "blobs/" + descriptor.path("digest").asString("none").replace(':', '/');
   }
 
   private SavedImage image(List<String> names, String config, List<String> layers)
@@ -90,7 +90,7 @@ record ImageArchive(ArchiveFiles files) {
     return new SavedImage(
         Sha256.prefixed(bytes(config)),
         names.stream().map(ImageName::normal).toList(),
-        read.path("os").asText() + "/" + read.path("architecture").asText(),
+        read.path("os").asString("") + "/" + read.path("architecture").asString(""),
         config,
         layers);
   }
@@ -151,7 +151,7 @@ record ImageArchive(ArchiveFiles files) {
   private JsonNode json(String name) throws IOException {
     try {
       return Json.JSON.readTree(bytes(name));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw ImageRefusal.damaged(name + " is not JSON");
     }
   }

@@ -1,6 +1,5 @@
 package dev.ordeal.environments.simulated.image;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What an image says about its containers. A part that it leaves open is empty.
@@ -60,7 +60,7 @@ public record ImageConfig(
     config
         .path("Labels")
         .properties()
-        .forEach(each -> labels.put(each.getKey(), each.getValue().asText()));
+        .forEach(each -> labels.put(each.getKey(), each.getValue().asString("")));
     return new ImageConfig(
         texts(config.path("Entrypoint")),
         texts(config.path("Cmd")),
@@ -97,7 +97,7 @@ public record ImageConfig(
     if (test.get(0).equals("CMD-SHELL")) {
       command.addAll(0, shell.isEmpty() ? List.of("/bin/sh", "-c") : shell);
     }
-    int retries = check.path("Retries").asInt();
+    int retries = check.path("Retries").asInt(0);
     return Optional.of(
         new HealthCheck(
             List.copyOf(command),
@@ -109,18 +109,18 @@ public record ImageConfig(
   }
 
   private static Duration duration(JsonNode nanos, int defaultSeconds) {
-    return nanos.asLong() > 0
-        ? Duration.ofNanos(nanos.asLong())
+    return nanos.asLong(0) > 0
+        ? Duration.ofNanos(nanos.asLong(0))
         : Duration.ofSeconds(defaultSeconds);
   }
 
   public static List<String> texts(JsonNode list) {
-    return list.valueStream().map(JsonNode::asText).toList();
+    return list.valueStream().map(node -> node.asString("")).toList();
   }
 
   /** Reads a text of the engine's JSON, in which an empty one means none. */
   public static Optional<String> text(JsonNode node) {
-    return Optional.ofNullable(node.textValue()).filter(text -> !text.isEmpty());
+    return Optional.ofNullable(node.stringValue(null)).filter(text -> !text.isEmpty());
   }
 
   private static Stream<String> keys(JsonNode object) {

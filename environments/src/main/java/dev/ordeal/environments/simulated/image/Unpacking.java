@@ -1,6 +1,5 @@
 package dev.ordeal.environments.simulated.image;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import dev.ordeal.environments.WorkDirectory;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.linux.ImageFiles;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * One use of an archive. All is written in a scratch folder and then renamed, so other commands
@@ -47,7 +47,7 @@ final class Unpacking implements Closeable {
   /** Returns the archive's images, which are remembered in a file. */
   List<SavedImage> images(Path listing) throws IOException {
     try {
-      return List.of(Json.JSON.readValue(listing.toFile(), SavedImage[].class));
+      return List.of(Json.checked(() -> Json.JSON.readValue(listing.toFile(), SavedImage[].class)));
     } catch (IOException notListedYet) {
       List<SavedImage> images = archive().images(source.repository());
       if (!images.isEmpty()) {
@@ -70,7 +70,7 @@ final class Unpacking implements Closeable {
   void unpack(SavedImage image, Path written) throws IOException {
     LayerUnpacker unpacker = new LayerUnpacker(written.resolve(ROOT));
     Files.write(written.resolve(CONFIG), archive().unpack(image, unpacker));
-    Json.JSON.writeValue(written.resolve(ATTRIBUTES).toFile(), unpacker.attributes());
+    Files.writeString(written.resolve(ATTRIBUTES), Json.compact(unpacker.attributes()));
   }
 
   /**
@@ -107,12 +107,15 @@ final class Unpacking implements Closeable {
   static CachedImage read(String digest, Path folder) throws IOException {
     return new CachedImage(
         digest,
-        ImageConfig.of(Json.JSON.readTree(folder.resolve(CONFIG).toFile()).path("config")),
+        ImageConfig.of(
+            Json.checked(() -> Json.JSON.readTree(folder.resolve(CONFIG).toFile())).path("config")),
         new ImageFiles(
             Files.exists(folder.resolve(CERTIFICATES))
                 ? FileSystems.newFileSystem(folder.resolve(CERTIFICATES)).getPath("/")
                 : folder.resolve(ROOT),
-            Json.JSON.readValue(folder.resolve(ATTRIBUTES).toFile(), new TypeReference<>() {})));
+            Json.checked(() ->
+                Json.JSON.readValue(
+                    folder.resolve(ATTRIBUTES).toFile(), new TypeReference<>() {}))));
   }
 
   @Override

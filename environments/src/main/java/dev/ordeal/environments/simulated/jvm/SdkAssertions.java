@@ -1,11 +1,11 @@
 package dev.ordeal.environments.simulated.jvm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.report.secret.Secrets;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What programs have asserted through the Antithesis SDK, which appends a line of JSON to a file at
@@ -22,11 +22,11 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
 
   /** Adds the content of one {@code antithesis_assert}. */
   public void add(String node, JsonNode line) {
-    String message = Secrets.maskedName(line.path("message").asText());
-    String type = line.path("assert_type").asText();
-    boolean hit = line.path("hit").asBoolean();
-    boolean mustHit = line.path("must_hit").asBoolean();
-    boolean holds = line.path("condition").asBoolean();
+    String message = Secrets.maskedName(line.path("message").asString(""));
+    String type = line.path("assert_type").asString("");
+    boolean hit = line.path("hit").asBoolean(false);
+    boolean mustHit = line.path("must_hit").asBoolean(false);
+    boolean holds = line.path("condition").asBoolean(false);
     boolean unreachable = type.equals("reachability") && !mustHit;
     if (hit && (unreachable || (type.equals("always") && !holds))) {
       JsonNode details = line.path("details");

@@ -2,14 +2,6 @@ package dev.ordeal.environments.simulated.jvm;
 
 import static dev.ordeal.history.text.Json.JSON;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.environments.Containers;
 import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
@@ -23,6 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Parses the output of the Antithesis SDKs, and remembers what it could not read. */
 public final class SdkParser {
@@ -96,13 +97,13 @@ public final class SdkParser {
   private static Optional<List<JsonNode>> parse(String text) {
     try (MappingIterator<JsonNode> messages = READER.readValues(text)) {
       return Optional.of(messages.readAll());
-    } catch (IOException notJson) {
+    } catch (JacksonException notJson) {
       return Optional.empty();
     }
   }
 
   private boolean add(String source, JsonNode message) {
-    isSetUp |= message.path("antithesis_setup").path("status").asText().equals("complete");
+    isSetUp |= message.path("antithesis_setup").path("status").asString("").equals("complete");
     return message.has(ASSERT) ? addAssertion(source, message.get(ASSERT)) : message.isObject();
   }
 
@@ -111,16 +112,16 @@ public final class SdkParser {
     ObjectNode fields = JSON.createObjectNode();
     try (JsonParser parser = READER.createParser(text)) {
       if (parser.nextToken() == JsonToken.START_OBJECT
-          && ASSERT.equals(parser.nextFieldName())
+          && ASSERT.equals(parser.nextName())
           && parser.nextToken() == JsonToken.START_OBJECT) {
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
           String name = parser.currentName();
           parser.nextToken();
           fields.set(name, READER.<JsonNode>readValue(parser));
         }
       }
       return false;
-    } catch (IOException atCut) {
+    } catch (JacksonException atCut) {
       return fields.has("message") && addAssertion(source, fields);
     }
   }
@@ -128,12 +129,12 @@ public final class SdkParser {
   private boolean addAssertion(String source, JsonNode fields) {
     JsonNode hit = fields.path("hit");
     boolean hasOutcome =
-        switch (fields.path("assert_type").asText()) {
+        switch (fields.path("assert_type").asString("")) {
           case "always", "sometimes" -> fields.path("condition").isBoolean();
           case "reachability" -> fields.path("must_hit").isBoolean();
           default -> false;
         };
-    boolean isKnown = hit.isBoolean() && (hasOutcome || !hit.asBoolean());
+    boolean isKnown = hit.isBoolean() && (hasOutcome || !hit.asBoolean(false));
     if (isKnown) {
       assertions.add(source, fields);
     }

@@ -2,11 +2,11 @@ package dev.ordeal.environments.docker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.github.dockerjava.api.model.BuildResponseItem;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class BuildOutputTests {
   private static final JsonMapper JSON = JsonMapper.builder().build();

@@ -3,7 +3,6 @@ package dev.ordeal.environments.docker.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.LaunchProgress;
@@ -24,6 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Tag("docker")
 class ResolvedComposeTests {
@@ -60,7 +60,7 @@ class ResolvedComposeTests {
     assertThat(compose.images(finder(Optional.empty()), LaunchProgress.NONE))
         .containsOnlyKeys("app", "db")
         .allSatisfy((service, image) -> assertThat(image.files().root().resolve(service)).exists());
-    assertThat(compose.tree().at("/services/app/command/1").asText()).isEqualTo("$HOME");
+    assertThat(compose.tree().at("/services/app/command/1").asString("")).isEqualTo("$HOME");
   }
 
   @Test
@@ -118,7 +118,7 @@ class ResolvedComposeTests {
           .removeImageCmd(
               ResolvedCompose.underOwnTag(compose.tree().withObject("/services/b"))
                   .get("image")
-                  .asText())
+                  .asString(""))
           .exec();
     }
   }
@@ -141,7 +141,7 @@ class ResolvedComposeTests {
         new ComposeFiles(List.of(folder.resolve("compose.yml")))
             .variables(List.of("PHRASE", "NOT_SET"));
 
-    assertThat(values.path("PHRASE").asText()).isEqualTo("two words");
+    assertThat(values.path("PHRASE").asString("")).isEqualTo("two words");
     assertThat(values.hasNonNull("NOT_SET")).isFalse();
   }
 }

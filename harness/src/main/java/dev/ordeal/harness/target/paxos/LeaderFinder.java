@@ -1,6 +1,5 @@
 package dev.ordeal.harness.target.paxos;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.paxos.sim.SimulatedPaxos;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the node that leads a key, for a client that knows the ring.
@@ -63,10 +63,10 @@ final class LeaderFinder {
         .path("ring")
         .path("placement")
         .properties()
-        .forEach(each -> leaders.putIfAbsent(each.getKey(), each.getValue().path(0).asText()));
+        .forEach(each -> leaders.putIfAbsent(each.getKey(), each.getValue().path(0).asString("")));
     answer
         .path("leaders")
         .properties()
-        .forEach(each -> leaders.put(each.getKey(), each.getValue().asText()));
+        .forEach(each -> leaders.put(each.getKey(), each.getValue().asString("")));
   }
 }

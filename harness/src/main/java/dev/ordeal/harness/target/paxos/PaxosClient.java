@@ -1,8 +1,5 @@
 package dev.ordeal.harness.target.paxos;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.paxos.sim.EventualMapping;
 import dev.ordeal.harness.target.paxos.sim.NodeChange;
@@ -29,6 +26,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A client that sends one HTTP request for each operation, usually always to the same node.
@@ -40,7 +41,9 @@ import java.util.function.Function;
  */
 final class PaxosClient implements Client {
   private static final ObjectMapper JSON =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+      JsonMapper.builderWithJackson2Defaults()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
 
   /** The key of operations without a key. */
   private static final String SINGLE_KEY = "x";
@@ -67,7 +70,7 @@ final class PaxosClient implements Client {
     HttpRequest request;
     try {
       request = request(operation);
-    } catch (IllegalArgumentException | JsonProcessingException e) {
+    } catch (IllegalArgumentException | JacksonException e) {
       return CompletableFuture.completedFuture(
           Completion.fail(operation.value(), "not sent: " + e.getMessage()));
     }
@@ -76,7 +79,7 @@ final class PaxosClient implements Client {
             problem == null ? completion(operation, response) : unanswered(operation, problem));
   }
 
-  private HttpRequest request(Operation operation) throws JsonProcessingException {
+  private HttpRequest request(Operation operation) throws JacksonException {
     String key = operation.key() == null ? SINGLE_KEY : operation.key();
     boolean isEventual = EventualMapping.isEventual(operation);
     String base = "http://" + nodes.apply(key) + "/v1/";
@@ -123,7 +126,7 @@ final class PaxosClient implements Client {
     throw new IllegalArgumentException("a cas carries [expected, new], not " + operation.value());
   }
 
-  private static HttpRequest.BodyPublisher body(Object value) throws JsonProcessingException {
+  private static HttpRequest.BodyPublisher body(Object value) throws JacksonException {
     return BodyPublishers.ofByteArray(JSON.writeValueAsBytes(value));
   }
 
@@ -160,7 +163,7 @@ final class PaxosClient implements Client {
       if ("unknown".equals(outcome)) {
         return Completion.info(value, reason(answer));
       }
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | JacksonException | IllegalArgumentException e) {
       return Completion.info(
           value, "malformed answer (HTTP " + response.statusCode() + "): " + e.getMessage());
     }

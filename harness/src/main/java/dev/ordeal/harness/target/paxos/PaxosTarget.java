@@ -1,8 +1,5 @@
 package dev.ordeal.harness.target.paxos;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Image;
@@ -47,6 +44,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The Multi-Paxos key-value store of Ordeal.
@@ -56,7 +56,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class PaxosTarget implements JoiningTarget, PartitionedTarget, SearchableTarget {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
@@ -202,11 +202,7 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget, Sear
       config.put("stamps", layout.stamps());
     }
     layout.plant().ifPresent(plant -> config.put("plant", plant));
-    try {
-      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(config) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(config) + "\n";
   }
 
   private static Map<String, Object> address(HostPort address) {
@@ -229,7 +225,7 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget, Sear
           answer
               .path("leaders")
               .properties()
-              .forEach(group -> leaders.put(group.getKey(), group.getValue().asText()));
+              .forEach(group -> leaders.put(group.getKey(), group.getValue().asString("")));
           return leaders;
         });
   }
@@ -241,13 +237,7 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget, Sear
             .build();
     return Http.CLIENT
         .sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
-        .thenApply(response -> {
-          try {
-            return JSON.readTree(response.body());
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+        .thenApply(response -> JSON.readTree(response.body()));
   }
 
   @Override
@@ -402,12 +392,12 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget, Sear
           answer
               .path("ring")
               .path("placement")
-              .fieldNames()
-              .forEachRemaining(group -> members.put(group, new TreeSet<>()));
+              .propertyNames()
+              .forEach(group -> members.put(group, new TreeSet<>()));
           for (JsonNode group : answer.path("groups")) {
-            if (group.path("role").asText().equals("leading")) {
-              Set<String> led = members.get(group.path("partition").asText());
-              group.path("members").forEach(each -> led.add(each.asText()));
+            if (group.path("role").asString("").equals("leading")) {
+              Set<String> led = members.get(group.path("partition").asString(""));
+              group.path("members").forEach(each -> led.add(each.asString("")));
             }
           }
           return members;

@@ -3,8 +3,6 @@ package dev.ordeal.harness.target.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The launch commands, configurations and images of the target. */
 class PaxosTargetTests {
@@ -74,14 +74,14 @@ class PaxosTargetTests {
 
     assertThat(launch.files()).containsOnlyKeys("node.json");
     JsonNode config = new ObjectMapper().readTree(launch.files().get("node.json"));
-    assertThat(config.at("/client/host").asText()).isEqualTo("10.0.0.1");
-    assertThat(config.at("/peer/port").asInt()).isEqualTo(7002);
+    assertThat(config.at("/client/host").asString("")).isEqualTo("10.0.0.1");
+    assertThat(config.at("/peer/port").asInt(0)).isEqualTo(7002);
     assertThat(config.at("/peers").size()).isEqualTo(4);
-    assertThat(config.at("/peers/n5").asText()).isEqualTo("10.0.0.5:7002");
-    assertThat(config.at("/storage").asText()).isEqualTo("writeback");
-    assertThat(config.at("/partitions").asInt()).isEqualTo(8);
-    assertThat(config.at("/replicas").asInt()).isEqualTo(3);
-    assertThat(config.at("/dataDirectory").asText()).isEqualTo("/var/lib/ordeal/data");
+    assertThat(config.at("/peers/n5").asString("")).isEqualTo("10.0.0.5:7002");
+    assertThat(config.at("/storage").asString("")).isEqualTo("writeback");
+    assertThat(config.at("/partitions").asInt(0)).isEqualTo(8);
+    assertThat(config.at("/replicas").asInt(0)).isEqualTo(3);
+    assertThat(config.at("/dataDirectory").asString("")).isEqualTo("/var/lib/ordeal/data");
     assertThat(config.has("plant")).isFalse();
   }
 
@@ -91,7 +91,7 @@ class PaxosTargetTests {
 
     Launch launch = planted.launch(new View(NodeView.World.LOCAL, List.of("n1", "n2")));
     JsonNode config = new ObjectMapper().readTree(launch.files().get("node.json"));
-    assertThat(config.at("/plant").asText()).isEqualTo("M05");
+    assertThat(config.at("/plant").asString("")).isEqualTo("M05");
     assertThat(planted.settings().changes()).isEqualTo(Map.of("plant", "M05"));
     assertThat(target.with(planted.settings().changes()).settings()).isEqualTo(planted.settings());
     assertThat(target.settings().changes()).isEmpty();
@@ -106,8 +106,8 @@ class PaxosTargetTests {
 
     assertThat(usual.has("reads")).isFalse();
     assertThat(usual.has("clockDriftPercent")).isFalse();
-    assertThat(leases.path("reads").asText()).isEqualTo("lease");
-    assertThat(leases.path("clockDriftPercent").asInt()).isEqualTo(7);
+    assertThat(leases.path("reads").asString("")).isEqualTo("lease");
+    assertThat(leases.path("clockDriftPercent").asInt(0)).isEqualTo(7);
   }
 
   @Test

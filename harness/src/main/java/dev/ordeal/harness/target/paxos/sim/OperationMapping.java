@@ -1,7 +1,5 @@
 package dev.ordeal.harness.target.paxos.sim;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.Operation;
 import dev.ordeal.node.json.CanonicalJson;
@@ -18,13 +16,15 @@ import dev.ordeal.node.wire.StringInterner;
 import dev.ordeal.workload.Completion;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Converts operations to requests, and outcomes to completions. It gives the same results as the
  * node's HTTP interface together with its client.
  */
 final class OperationMapping {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   /** The key of operations without a key. */
   static final String SINGLE_KEY = "x";
@@ -89,7 +89,7 @@ final class OperationMapping {
     }
     try {
       return CanonicalJson.write(JsonReader.read(JSON.writeValueAsBytes(value)));
-    } catch (JsonProcessingException | JsonException e) {
+    } catch (JacksonException | JsonException e) {
       throw new IllegalArgumentException(value + " cannot be stored: " + e.getMessage(), e);
     }
   }
@@ -129,7 +129,7 @@ final class OperationMapping {
     }
     try {
       return JsonValue.canonical(JSON.readValue(text.get(), Object.class));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalStateException("the store returned invalid JSON: " + text.get(), e);
     }
   }
