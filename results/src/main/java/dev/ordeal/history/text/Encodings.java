@@ -1,12 +1,18 @@
 package dev.ordeal.history.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
+import tools.jackson.core.ErrorReportConfiguration;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonEncoding;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.io.ContentReference;
+import tools.jackson.core.io.IOContext;
+import tools.jackson.core.json.ByteSourceJsonBootstrapper;
+import tools.jackson.core.util.BufferRecycler;
 
 /** Finds the encoding of a file from its first bytes. A code page cannot be told from another. */
 final class Encodings {
@@ -30,30 +36,31 @@ final class Encodings {
           0,
           "this is Jepsen's binary file of a run; check the history.edn or history.txt of the run");
     }
-    if (first.startsWith("\u00ef\u00bb\u00bf")) {
-      return after(3, head, UTF_8);
+    Charset charset = detected(head);
+    byte[] mark = "\ufeff".getBytes(charset);
+    if (first.startsWith(new String(mark, ISO_8859_1))) {
+      head.position(mark.length);
     }
-    if (first.startsWith("\u00ff\u00fe\0\0")) {
-      return after(4, head, Charset.forName("UTF-32LE"));
-    }
-    if (first.startsWith("\0\0\u00fe\u00ff")) {
-      return after(4, head, Charset.forName("UTF-32BE"));
-    }
-    if (first.startsWith("\u00ff\u00fe")) {
-      return after(2, head, UTF_16LE);
-    }
-    if (first.startsWith("\u00fe\u00ff")) {
-      return after(2, head, UTF_16BE);
-    }
-    // Every format begins with ASCII, of which UTF-16 makes each second byte zero.
-    if (first.indexOf(0) >= 0 && first.matches("([^\0]\0){4}|(\0[^\0]){4}")) {
-      return first.charAt(0) == 0 ? UTF_16BE : UTF_16LE;
-    }
-    return UTF_8;
+    return charset;
   }
 
-  private static Charset after(int mark, ByteBuffer head, Charset charset) {
-    head.position(mark);
-    return charset;
+  /** Every format begins with ASCII or a byte order mark, as JSON does. */
+  private static Charset detected(ByteBuffer head) throws TextException {
+    try (IOContext context =
+        new IOContext(
+            StreamReadConstraints.defaults(),
+            StreamWriteConstraints.defaults(),
+            ErrorReportConfiguration.defaults(),
+            new BufferRecycler(),
+            ContentReference.unknown(),
+            /* managedResource= */ false,
+            JsonEncoding.UTF8)) {
+      return Charset.forName(
+          new ByteSourceJsonBootstrapper(context, head.array(), 0, head.limit())
+              .detectEncoding()
+              .getJavaName());
+    } catch (JacksonException e) {
+      throw new TextException(1, "the file is binary, not text; only gzip is unpacked");
+    }
   }
 }
