@@ -126,8 +126,6 @@ class JsonScannerTests {
       return String.valueOf(JsonValue.canonical(JACKSON.readValue(utf8(text), Object.class)));
     } catch (JacksonException | IllegalArgumentException e) {
       return "invalid";
-    } catch (IOException e) {
-      throw new AssertionError(e);
     }
   }
 

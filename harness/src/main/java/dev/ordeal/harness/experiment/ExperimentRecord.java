@@ -8,11 +8,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.StoredFormat;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.core.JacksonException;
 
 /** The content of {@code experiment.json}; see {@link ExperimentResult}. */
 public record ExperimentRecord(
@@ -91,9 +91,9 @@ public record ExperimentRecord(
   /**
    * Reads the text of an {@code experiment.json}.
    *
-   * @throws JacksonException if it is not one
+   * @throws IOException if it is not one
    */
-  static ExperimentRecord read(String text) throws JacksonException {
+  static ExperimentRecord read(String text) throws IOException {
     return Json.checked(() -> STORED_JSON.readValue(text, ExperimentRecord.class));
   }
 }

@@ -3,7 +3,6 @@ package dev.ordeal.environments.stdio;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,11 +75,7 @@ final class JavaNode {
   }
 
   private void send(Object dest, Map<String, Object> body) {
-    try {
-      System.out.println(JSON.writeValueAsString(fields("src", me, "dest", dest, "body", body)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    System.out.println(JSON.writeValueAsString(fields("src", me, "dest", dest, "body", body)));
   }
 
   private void reply(Map<String, Object> request, Map<String, Object> answer) {

@@ -14,7 +14,6 @@ import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -75,13 +74,8 @@ class TransactionVerifierTests {
   }
 
   private static ProofVerifier.Answer verify(Map<String, Object> witness, History history) {
-    try {
-      byte[] json = JSON.writeValueAsBytes(witness);
-      return new TransactionVerifier(JSON.readValue(json, TransactionWitness.class))
-          .verify(history);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    byte[] json = JSON.writeValueAsBytes(witness);
+    return new TransactionVerifier(JSON.readValue(json, TransactionWitness.class)).verify(history);
   }
 
   /** Changes a proof and returns whether it is still accepted. */

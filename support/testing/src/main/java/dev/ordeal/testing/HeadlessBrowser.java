@@ -314,19 +314,15 @@ public final class HeadlessBrowser implements AutoCloseable {
   }
 
   private void heard(String text) {
-    try {
-      JsonNode message = JSON.readTree(text);
-      CompletableFuture<JsonNode> waiting = answers.remove(message.path("id").asInt(-1));
-      if (waiting != null) {
-        waiting.complete(message.has("error") ? message.path("error") : message.path("result"));
-      } else if (message.path("method").asString("").equals("Runtime.exceptionThrown")
-          || message.path("params").path("entry").path("level").asString("").equals("error")) {
-        synchronized (errors) {
-          errors.add(text);
-        }
+    JsonNode message = JSON.readTree(text);
+    CompletableFuture<JsonNode> waiting = answers.remove(message.path("id").asInt(-1));
+    if (waiting != null) {
+      waiting.complete(message.has("error") ? message.path("error") : message.path("result"));
+    } else if (message.path("method").asString("").equals("Runtime.exceptionThrown")
+        || message.path("params").path("entry").path("level").asString("").equals("error")) {
+      synchronized (errors) {
+        errors.add(text);
       }
-    } catch (IOException e) {
-      throw new IllegalStateException("the browser speaks no JSON", e);
     }
   }
 
