@@ -10,8 +10,7 @@ import java.util.List;
  * @param steps what to do, in order
  * @param then the schedule that follows the last step
  */
-public record StepSchedule(long notBeforeNanos, List<Step> steps, Schedule then)
-    implements Schedule {
+record StepSchedule(long notBeforeNanos, List<Step> steps, Schedule then) implements Schedule {
 
   /** One step of the schedule. */
   public sealed interface Step {}

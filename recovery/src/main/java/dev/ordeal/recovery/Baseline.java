@@ -42,11 +42,6 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
     return Duration.ofNanos((Watch.usualRuns(runNanos) + 1) * runNanos);
   }
 
-  /** Returns about how often the tests run for a cell that passes, with those for comparison. */
-  public int runsOfCell() {
-    return Watch.usualRuns(runNanos) + FURTHER_RUNS;
-  }
-
   long longestWait() {
     return startNanos.keySet().stream()
         .mapToLong(this::waitAfterRestart)

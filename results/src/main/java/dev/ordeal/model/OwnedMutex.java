@@ -12,7 +12,7 @@ import java.util.List;
  * fenced, {@code acquire} answers a fencing token that is greater than all before it; the owner of
  * a reentrant one gets the same token again.
  */
-public final class OwnedMutex implements Model<OwnedMutex.Hold> {
+final class OwnedMutex implements Model<OwnedMutex.Hold> {
   private static final String ACQUIRE = "acquire";
   private static final String RELEASE = "release";
   private static final int NOBODY = -1;

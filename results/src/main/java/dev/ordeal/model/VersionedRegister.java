@@ -10,7 +10,7 @@ import java.util.Objects;
  * [version, v]} writes if the register has that version. At first it holds nothing, and its version
  * is not known until somebody reads it. The results of writes are ignored.
  */
-public final class VersionedRegister implements Model<VersionedRegister.Versioned> {
+final class VersionedRegister implements Model<VersionedRegister.Versioned> {
   private static final String READ = "read";
   private static final String WRITE = "write";
   private static final String PUT = "put-if-version";

@@ -66,16 +66,6 @@ public final class LostWrites {
             stale.places()));
   }
 
-  /**
-   * Describes the lost write, if there is one. A write is lost if the failing read missed it, and
-   * no node returned it in the end.
-   */
-  public static Optional<String> describe(Verdict verdict, History history) {
-    return loss(verdict, history)
-        .filter(anomaly -> !anomaly.kind().equals(Anomaly.STALE_REPLICA))
-        .map(Anomaly::headline);
-  }
-
   private static Optional<Anomaly> loss(Verdict verdict, History history) {
     if (!(verdict instanceof Verdict.Invalid invalid)
         || invalid.counterexample() == null

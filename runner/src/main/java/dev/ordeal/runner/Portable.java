@@ -105,7 +105,7 @@ record Portable(String type, String method, List<String> values) {
     }
   }
 
-  private static List<String> json(List<Object> values) throws JacksonException {
+  private static List<String> json(List<Object> values) {
     List<String> texts = new ArrayList<>();
     for (Object value : values) {
       texts.add(JSON.writeValueAsString(value));
@@ -148,7 +148,7 @@ record Portable(String type, String method, List<String> values) {
     }
   }
 
-  private WorkloadPlan lambda(Class<?> host) throws JacksonException, NoSuchMethodException {
+  private WorkloadPlan lambda(Class<?> host) throws NoSuchMethodException {
     Method body =
         Stream.of(host.getDeclaredMethods())
             .filter(each -> each.getName().equals(method) && isBody(each, values.size()))
@@ -165,7 +165,7 @@ record Portable(String type, String method, List<String> values) {
     };
   }
 
-  private List<Object> arguments(Type[] types) throws JacksonException {
+  private List<Object> arguments(Type[] types) {
     List<Object> arguments = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
       arguments.add(JSON.readValue(values.get(i), JSON.constructType(types[i])));

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
  * @param most how many cells, and how many ways to break a call, it may try
  * @param notes hears what the table leaves out
  */
-public record RealCells(
+record RealCells(
     ExplorationSpace space,
     int shard,
     int shards,

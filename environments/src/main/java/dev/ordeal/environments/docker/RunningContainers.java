@@ -76,7 +76,7 @@ public final class RunningContainers implements Environment {
   public List<Leftover> leftovers() {
     try {
       return DockerLeftovers.find(engine());
-    } catch (EnvironmentException e) { // A release had this method without the exception.
+    } catch (EnvironmentException e) {
       throw new IllegalStateException(e.getMessage(), e);
     }
   }

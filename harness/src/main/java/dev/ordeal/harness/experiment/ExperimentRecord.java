@@ -93,7 +93,7 @@ public record ExperimentRecord(
    *
    * @throws IOException if it is not one
    */
-  static ExperimentRecord read(String text) throws IOException {
-    return Json.checked(() -> STORED_JSON.readValue(text, ExperimentRecord.class));
+  static ExperimentRecord read(String text) {
+    return STORED_JSON.readValue(text, ExperimentRecord.class);
   }
 }

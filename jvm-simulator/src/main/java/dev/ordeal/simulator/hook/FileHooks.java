@@ -132,7 +132,4 @@ public final class FileHooks {
     }
     return lock;
   }
-
-  // ---- kept because a release had them public; the simulator does not call them
-
 }

@@ -58,7 +58,4 @@ public final class NetworkHooks {
         ? address.isReachable(timeoutMillis)
         : process.network().reaches(address, timeoutMillis);
   }
-
-  // ---- kept because a release had them public; the simulator does not call them
-
 }

@@ -62,7 +62,4 @@ public final class Refusals {
       process.disk().setNativeStorage(name);
     }
   }
-
-  // ---- kept because a release had them public; the simulator does not call them
-
 }

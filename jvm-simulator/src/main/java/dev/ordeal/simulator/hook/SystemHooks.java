@@ -247,7 +247,4 @@ public final class SystemHooks {
   public static boolean sleepForever(ReferenceQueue<?> queue) throws InterruptedException {
     return sleepFor(queue, 0);
   }
-
-  // ---- kept because a release had them public; the simulator does not call them
-
 }

@@ -332,7 +332,4 @@ public final class ThreadHooks {
     SimulatedProcess process = Running.process();
     return process == null ? ofJvm : process.exceptionHandler();
   }
-
-  // ---- kept because a release had them public; the simulator does not call them
-
 }

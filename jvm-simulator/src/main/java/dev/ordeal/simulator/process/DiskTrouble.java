@@ -1,6 +1,5 @@
 package dev.ordeal.simulator.process;
 
-import java.io.IOException;
 import java.util.SplittableRandom;
 
 /** What is wrong with a disk: it is slow, full or cannot force. Counts what programs noticed. */
@@ -49,18 +48,6 @@ public final class DiskTrouble {
   public void setFailing(boolean isFailing) {
     failing = isFailing;
     failures = 0;
-  }
-
-  /**
-   * Checks that there is space for a write.
-   *
-   * @throws IOException if the disk is full
-   */
-  public void checkSpace() throws IOException {
-    if (full) {
-      countRefusal();
-      throw new IOException("No space left on device");
-    }
   }
 
   /** Counts a call that was refused or cut short for lack of space. */

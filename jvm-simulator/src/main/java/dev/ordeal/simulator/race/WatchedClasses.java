@@ -16,7 +16,7 @@ public record WatchedClasses(Optional<String> own, boolean libraries, List<Strin
 
   private static volatile Function<ClassLoader, WatchedClasses> finder = loader -> NONE;
 
-  /** Called by the loaders' class, which is API and so cannot have a method with this type. */
+  /** Called by the loaders' class, on which this package must not depend. */
   public static void findWith(Function<ClassLoader, WatchedClasses> ofLoader) {
     finder = ofLoader;
   }

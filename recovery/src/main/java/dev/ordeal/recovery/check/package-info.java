@@ -1,9 +1,5 @@
 /**
- * Runs a system's own test commands, in Antithesis' layout, as the workload of a trial. Read first:
- * {@link dev.ordeal.runner.owntests.CommandRunner}, then {@link
- * dev.ordeal.runner.owntests.CommandWalk} and {@link dev.ordeal.runner.owntests.CommandChecker}.
- *
- * <p>{@code RecoveryCheck} judges a stack by its ordinary tests instead. Its parts do the
+ * {@code RecoveryCheck} judges a stack by its ordinary tests, inside one trial. Its parts do the
  * following:
  *
  * <ul>

@@ -73,14 +73,4 @@ public record ExplorationProgress(
   public boolean isTooShort() {
     return findings.isEmpty() && seeds < TRIALS_MIN;
   }
-
-  /** Returns the number of events per second of real time, over all cores. */
-  public double eventsPerSecond() {
-    return nanos == 0 ? 0 : events * 1e9 / nanos;
-  }
-
-  /** Returns the simulated time per real time, over all cores. */
-  public double timesRealTime() {
-    return nanos == 0 ? 0 : (double) simulatedNanos / nanos;
-  }
 }

@@ -10,7 +10,6 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.target.zookeeper.Session.Reply;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
-import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Objects;
@@ -66,7 +65,7 @@ final class ZooKeeperClient implements Client {
         default ->
             throw new IllegalArgumentException("target zookeeper has no function " + operation.f());
       };
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       return failed(operation, "not sent: " + e.getMessage());
     }
   }
@@ -75,7 +74,7 @@ final class ZooKeeperClient implements Client {
     return "/" + URLEncoder.encode(key == null ? SINGLE_KEY : key, UTF_8);
   }
 
-  private String text(Object value) throws JacksonException {
+  private String text(Object value) {
     return "".equals(value) ? "" : json.writeValueAsString(value);
   }
 

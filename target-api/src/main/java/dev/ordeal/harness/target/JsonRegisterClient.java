@@ -6,7 +6,6 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import java.util.List;
 import java.util.concurrent.Callable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -119,7 +118,7 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
   }
 
   /** Returns the same text for equal values. */
-  private String text(Object value) throws JacksonException, RefusedException {
+  private String text(Object value) throws RefusedException {
     if (value == null) {
       throw new RefusedException(
           "null cannot be stored, because it stands for a key without value");

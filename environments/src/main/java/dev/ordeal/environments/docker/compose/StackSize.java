@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  * @param cores how many it keeps busy
  * @param work the processor time of its containers so far, and the time that its jobs have run
  */
-public record StackSize(long bytes, double cores, Duration work, long freeBytes, int engineCores) {
+record StackSize(long bytes, double cores, Duration work, long freeBytes, int engineCores) {
   /** The engine sends a sample each second. This is as long as the pause between two test runs. */
   private static final int SAMPLES = 4;
 

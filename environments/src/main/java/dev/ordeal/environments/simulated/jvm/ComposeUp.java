@@ -90,16 +90,6 @@ final class ComposeUp {
     return target.suite().isPresent();
   }
 
-  List<String> crashesSince(long nanos) {
-    return target.stack().names().stream()
-        .flatMap(service ->
-            containers(service).stream()
-                .flatMap(each -> each.crashSince(nanos).stream())
-                .limit(1)
-                .map(how -> service + " crashed with " + how))
-        .toList();
-  }
-
   void kill(String service) {
     containers(service).stream().filter(JvmMachine::lives).forEach(each -> each.kill("killed"));
   }

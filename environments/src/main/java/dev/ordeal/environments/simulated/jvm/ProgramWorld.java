@@ -114,11 +114,6 @@ public record ProgramWorld(
         Races.NONE);
   }
 
-  /** Returns whether the disk follows ext4. */
-  public boolean ext4() {
-    return disk == DiskModel.EXT4;
-  }
-
   private Map<String, Object> all() {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("interleaving", interleaving.toString());

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Injects clock faults, and measures them against simulated time. */
-public final class ClockFaults {
+final class ClockFaults {
   private static final long SAMPLE_NANOS = 5_000_000L;
 
   /** One second: enough for several periods of the slowest strobe. */

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Cuts and impairs links, and measures the effect with probes. */
-public final class LinkFaults {
+final class LinkFaults {
 
   /** Enough that some arrive even on an impaired link. */
   private static final int CUT_PROBES = 30;

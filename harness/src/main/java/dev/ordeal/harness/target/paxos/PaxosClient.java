@@ -79,7 +79,7 @@ final class PaxosClient implements Client {
             problem == null ? completion(operation, response) : unanswered(operation, problem));
   }
 
-  private HttpRequest request(Operation operation) throws JacksonException {
+  private HttpRequest request(Operation operation) {
     String key = operation.key() == null ? SINGLE_KEY : operation.key();
     boolean isEventual = EventualMapping.isEventual(operation);
     String base = "http://" + nodes.apply(key) + "/v1/";
@@ -126,7 +126,7 @@ final class PaxosClient implements Client {
     throw new IllegalArgumentException("a cas carries [expected, new], not " + operation.value());
   }
 
-  private static HttpRequest.BodyPublisher body(Object value) throws JacksonException {
+  private static HttpRequest.BodyPublisher body(Object value) {
     return BodyPublishers.ofByteArray(JSON.writeValueAsBytes(value));
   }
 
