@@ -1,9 +1,9 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.environments.EnvironmentException;
-import dev.ordeal.environments.docker.ComposeProject;
 import dev.ordeal.environments.docker.DockerEnvironment;
 import dev.ordeal.environments.docker.RunningContainers;
+import dev.ordeal.environments.docker.compose.ProjectContainers;
 import dev.ordeal.environments.local.LocalEnvironment;
 import dev.ordeal.environments.simulated.SimEnvironment;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class Environments {
    */
   public static RunningContainers compose(String project, String... services)
       throws EnvironmentException {
-    return new RunningContainers(ComposeProject.containers(project, List.of(services)));
+    return new RunningContainers(ProjectContainers.containers(project, List.of(services)));
   }
 
   /** Containers on this machine's Docker engine. */

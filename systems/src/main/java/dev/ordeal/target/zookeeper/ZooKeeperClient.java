@@ -10,6 +10,7 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.target.zookeeper.Session.Reply;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,7 @@ final class ZooKeeperClient implements Client {
         default ->
             throw new IllegalArgumentException("target zookeeper has no function " + operation.f());
       };
-    } catch (JacksonException | IllegalArgumentException e) {
+    } catch (IOException | JacksonException | IllegalArgumentException e) {
       return failed(operation, "not sent: " + e.getMessage());
     }
   }
