@@ -23,8 +23,8 @@ public record EgressNotes(EgressPolicy policy) {
                   ? ""
                   : ". Ordeal refuses the connections from " + Destination.words(refused));
       case CLOSED ->
-          "Ordeal cannot name what it refuses: it has closed the way out of the stack by "
-              + policy.why();
+          "Ordeal has closed the way out of the stack by %s, and cannot see which connections are refused"
+              .formatted(policy.why());
       case OPEN ->
           "Ordeal cannot see what leaves the stack, since "
               + policy.why()

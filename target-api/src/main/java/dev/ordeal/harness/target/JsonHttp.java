@@ -37,8 +37,8 @@ public final class JsonHttp implements AutoCloseable {
    *     TextConnection} has sent anything for the present operation of a {@link BlockingClient};
    *     outside of one, if this object has never sent anything. An operation that has changed
    *     something in another way must not pass it on.
-   * @throws IOException if there is no answer within three seconds, or none in JSON with status
-   *     200, 201 or 204
+   * @throws IOException if no answer comes within three seconds, its status is not 200, 201 or 204,
+   *     or its body is not JSON
    */
   public JsonNode get(String path) throws IOException, RefusedException, InterruptedException {
     return send(() -> SingleRequest.get(uri(path), CONNECT, ANSWER));
