@@ -47,8 +47,9 @@ public class HabitExamples {
   }
 
   @SimulationTest(seeds = 1)
-  void sees_the_jackson_of_its_project(World world) {
-    assertEquals(9, new com.fasterxml.jackson.databind.ObjectMapper().version().getMinorVersion());
+  void sees_the_jackson_of_its_project(World world) throws ReflectiveOperationException {
+    Class<?> version = Class.forName("com.fasterxml.jackson.databind.cfg.PackageVersion");
+    assertEquals("2.9.10", version.getField("VERSION").get(null).toString());
   }
 
   @ParameterizedTest(name = "{0} of a final class")
