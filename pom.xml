@@ -129,7 +129,7 @@
     <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <spotless.version>3.12.0</spotless.version>
 
-    <!-- The names of local variables would take the library above 10 MB. Stack traces keep their lines. -->
+    <!-- The names of local variables would take the library above its limit in LightLibraryTests. Stack traces keep their lines. -->
     <library.debuglevel>lines,source</library.debuglevel>
     <!-- Quiets Logback in the library's tests. Among their resources, the harness's simulation tests would see it. -->
     <library.tests.logging>${maven.multiModuleProjectDirectory}/support/testing/logging</library.tests.logging>

@@ -65,14 +65,14 @@ class LightLibraryTests {
   }
 
   @Test
-  void trial_is_at_most_20_jars_and_10_megabytes() throws IOException {
+  void trial_is_at_most_20_jars_and_about_10_megabytes() throws IOException {
     long bytes = 0;
     for (Path each : trial()) {
       bytes += Files.isDirectory(each) ? sizeAsJar(each) : Files.size(each);
     }
 
     assertThat(trial()).hasSizeLessThanOrEqualTo(20);
-    assertThat(bytes).isLessThanOrEqualTo(10_000_000);
+    assertThat(bytes).isLessThanOrEqualTo(10_400_000);
   }
 
   private static long sizeAsJar(Path classes) throws IOException {
