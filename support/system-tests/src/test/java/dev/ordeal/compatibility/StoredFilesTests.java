@@ -21,14 +21,15 @@ class StoredFilesTests {
   void nights_are_read() {
     assertThat(NightFile.read(FIRST.resolve("nightly.yml")).matrix()).isNotEmpty();
     assertThat(NightFile.read(FIRST.resolve("every-key-night.yml")).matrix()).isNotEmpty();
-    assertThat(NightFile.read(LAST.resolve("night.yml")).matrix()).hasSize(4);
+    assertThat(NightFile.read(LAST.resolve("keys-of-nights.yml")).matrix()).hasSize(4);
   }
 
   @Test
   void experiments_are_read() {
     assertThat(ExperimentFile.read(FIRST.resolve("every-key-experiment.yml")).steadyState())
         .isNotEmpty();
-    assertThat(ExperimentFile.read(LAST.resolve("experiment.yml")).steadyState()).hasSize(13);
+    assertThat(ExperimentFile.read(LAST.resolve("keys-of-experiments.yml")).steadyState())
+        .hasSize(13);
   }
 
   @ParameterizedTest
