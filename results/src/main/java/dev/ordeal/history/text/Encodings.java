@@ -36,7 +36,7 @@ final class Encodings {
           0,
           "this is Jepsen's binary file of a run; check the history.edn or history.txt of the run");
     }
-    Charset charset = detected(head);
+    Charset charset = detected(first.getBytes(ISO_8859_1));
     byte[] mark = "\ufeff".getBytes(charset);
     if (first.startsWith(new String(mark, ISO_8859_1))) {
       head.position(mark.length);
@@ -45,7 +45,7 @@ final class Encodings {
   }
 
   /** Every format begins with ASCII or a byte order mark, as JSON does. */
-  private static Charset detected(ByteBuffer head) throws TextException {
+  private static Charset detected(byte[] first) throws TextException {
     try (IOContext context =
         new IOContext(
             StreamReadConstraints.defaults(),
@@ -56,7 +56,7 @@ final class Encodings {
             /* managedResource= */ false,
             JsonEncoding.UTF8)) {
       return Charset.forName(
-          new ByteSourceJsonBootstrapper(context, head.array(), 0, head.limit())
+          new ByteSourceJsonBootstrapper(context, first, 0, first.length)
               .detectEncoding()
               .getJavaName());
     } catch (JacksonException e) {
