@@ -3,6 +3,7 @@ package dev.ordeal.environments.kubernetes;
 import dev.ordeal.environments.LaunchProgress;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -52,7 +53,8 @@ record EnforcementCheck(Kubectl kubectl, PodWaits waits, String image, LaunchPro
     awaitConnection(address);
     kubectl.create(List.of(new Manifest((ObjectNode) Tool.json(CLOSED))));
     // One call can time out on a busy node.
-    boolean isEnforced = Tool.await(LIMIT, () -> !connects(address) && !connects(address));
+    boolean isEnforced =
+        Tool.await(LIMIT, () -> IntStream.range(0, 2).noneMatch(tries -> connects(address)));
     kubectl.run("delete", "networkpolicy", POD).orThrow("delete the NetworkPolicy " + POD);
     // The calls have failed because of the policy only if they work again without it.
     awaitConnection(address);
