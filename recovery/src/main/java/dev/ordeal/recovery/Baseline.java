@@ -17,11 +17,6 @@ public record Baseline(long runNanos, Map<String, Long> startNanos) {
   /** With the pause before the next run, a suspicion of a quick stack comes within a minute. */
   private static final Duration LATEST_SUSPICION = Duration.ofSeconds(40);
 
-  /**
-   * The runs in a fault, those that fail after it, the first that passes, and one for comparison.
-   */
-  private static final int FURTHER_RUNS = 6;
-
   /** Returns the time after which a run hangs. */
   public Duration runLimit() {
     return RecoveryResult.SLACK.plusNanos(3 * runNanos).truncatedTo(ChronoUnit.SECONDS);

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.StoredFormat;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,7 +90,7 @@ public record ExperimentRecord(
   /**
    * Reads the text of an {@code experiment.json}.
    *
-   * @throws IOException if it is not one
+   * @throws tools.jackson.core.JacksonException if it is not one
    */
   static ExperimentRecord read(String text) {
     return STORED_JSON.readValue(text, ExperimentRecord.class);

@@ -54,7 +54,7 @@ class StdioTrialTests {
             .nodes(3)
             .clients(6)
             .rate(workload.equals("unique-ids") ? 100 : 20)
-            .nemesis(node.startsWith("broadcast") ? "partition:ring@1s+2s" : "none")
+            .nemesis(node.startsWith("broadcast") ? "partition:one@1s+2s" : "none")
             .clientTimeout(Duration.ofSeconds(5))
             .timeLimit(Duration.ofSeconds(4))
             .seed(5);
@@ -86,11 +86,11 @@ class StdioTrialTests {
           new Case("unique-ids.py", "unique-ids", Verdict.Status.VALID, "No duplicate"),
           new Case("unique-ids.py random", "unique-ids", Verdict.Status.INVALID, "Duplicate id"),
           new Case("broadcast.py", "broadcast", Verdict.Status.VALID, "No element lost"),
-          new Case("broadcast.py no-retry", "broadcast", Verdict.Status.INVALID, "Lost element"),
+          new Case("broadcast.py no-retry", "broadcast", Verdict.Status.INVALID, "Stale replica"),
           new Case("broadcast.py", "g-set", Verdict.Status.VALID, "No element lost"),
-          new Case("broadcast.py no-retry", "g-set", Verdict.Status.INVALID, "Lost element"),
+          new Case("broadcast.py no-retry", "g-set", Verdict.Status.INVALID, "Stale replica"),
           new Case("g-set.js", "g-set", Verdict.Status.VALID, "No element lost"),
-          new Case("g-set.js news", "g-set", Verdict.Status.INVALID, "Lost element"),
+          new Case("g-set.js news", "g-set", Verdict.Status.INVALID, "Stale replica"),
           new Case("counter.py", "g-counter", Verdict.Status.VALID, "No wrong sum"),
           new Case("counter.py shared", "pn-counter", Verdict.Status.INVALID, "Wrong final sum"),
           new Case("lin-kv.py", "lin-kv", Verdict.Status.VALID, "Linearizable"),

@@ -53,7 +53,7 @@ class DockerReplayTests {
 
     assertEnds(result, 0, "valid");
     Path node = folder.resolve("runs/scenario/latest/nodes/n1");
-    assertThat(node.resolve("beginning.log")).content().contains("first");
+    assertThat(Files.readString(node.resolve("beginning.log"))).contains("first");
     assertThat(
             Files.readString(node.resolve("node.log"))
                 .lines()
