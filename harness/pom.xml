@@ -21,6 +21,11 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>trial</artifactId>
     </dependency>
+    <!-- Named here, so that Maven prefers it to the older one of a project's Testcontainers. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>target-node</artifactId>

@@ -19,6 +19,11 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>junit</artifactId>
     </dependency>
+    <!-- Named here, so that Maven prefers it to the older one of a project's Testcontainers. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
