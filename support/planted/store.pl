@@ -6,6 +6,8 @@ unlink glob "$folder/*" if $variant eq 'planted';
 $SIG{PIPE} = 'IGNORE';
 my $server = IO::Socket::INET->new(LocalPort => $port, Listen => 64, ReuseAddr => 1) or die $!;
 while (my $client = $server->accept) {
+  # A client that vanishes must not keep the only worker waiting.
+  setsockopt($client, SOL_SOCKET, SO_RCVTIMEO, pack 'l!l!', 5, 0);
   my ($method, $key) = <$client> =~ m{^(\w+) /(\S+)} or next;
   my ($length, $value) = (0, '');
   while (<$client> =~ /^(\S+): (\S*)/) { $length = $2 if lc $1 eq 'content-length' }
