@@ -16,9 +16,6 @@ public interface CallTaps {
     /** It passes, and its observer gets the beginning of its bytes and of its reply. */
     public static final Action RECORD = new Action("record");
 
-    /** It is recorded too, but reaches its service only once it is {@link Handle#letGo let go}. */
-    public static final Action HOLD_CALL = new Action("hold-call");
-
     /** Breaks it. A lasting fault goes on until the call is {@link Handle#end ended}. */
     public static Action of(CallFault fault) {
       return new Action(fault.word());
@@ -36,9 +33,6 @@ public interface CallTaps {
 
     /** Resets a recorded call for its client only, so that its service keeps working on it. */
     void detachClient();
-
-    /** Delivers a call that was held. */
-    void letGo();
 
     /** Releases a held reply, or ends a call that was detached. */
     void end();

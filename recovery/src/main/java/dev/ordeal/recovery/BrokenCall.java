@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param failsWhenRepeated whether its repeated requests and runs stop the tests without a fault
  *     too
  * @param doneTwice the run of the tests that has failed because the caller sent the call again
+ * @param flow names the requests that Ordeal has sent in place of the tests
  */
 public record BrokenCall(
     WalkStep.BreakCall step,
@@ -33,7 +34,8 @@ public record BrokenCall(
     boolean waitedWithoutLimit,
     Optional<Missed> missed,
     boolean failsWhenRepeated,
-    Optional<Observation> doneTwice) {
+    Optional<Observation> doneTwice,
+    Optional<String> flow) {
   public static final Duration HOLD = Duration.ofMinutes(1);
 
   /**
@@ -59,6 +61,7 @@ public record BrokenCall(
                     .formatted(step.position().getAsInt(), call.name())
                 : call.name() + position.map(", "::concat).orElse("");
     List<Line> lines = new ArrayList<>();
+    flow.ifPresent(words -> lines.add(new Line("flow", words)));
     request
         .or(() -> call.request().map(Call.Request::words))
         .ifPresent(words -> lines.add(new Line("request", words)));
@@ -89,9 +92,11 @@ public record BrokenCall(
                 .orElse(
                     call.caller()
                         + " sent the call again. The tests pass if its first try never arrives")));
-    lines.add(
-        new Line(
-            "tests", ErrorLines.cause(tests.output()).orElse(tests.testError().orElseThrow())));
+    if (flow.isEmpty()) {
+      lines.add(
+          new Line(
+              "tests", ErrorLines.cause(tests.output()).orElse(tests.testError().orElseThrow())));
+    }
     return new Diagnosis(
         titleOfLoss().formatted(call.caller(), call.dependency(), call.name()),
         causeOfLoss() + " " + List.of(step.victim()),

@@ -1,5 +1,6 @@
 package dev.ordeal.recovery;
 
+import dev.ordeal.recovery.flows.Lessons;
 import java.util.Optional;
 
 /**
@@ -36,6 +37,18 @@ public interface Coordinator {
   /** Returns whether the next fault may meet repeated requests, but no run of the tests. */
   default boolean sparesTests() {
     return false;
+  }
+
+  /**
+   * Returns whether the tests will run on this copy after the present job and some further ones.
+   */
+  default boolean runsTestsLater() {
+    return false;
+  }
+
+  /** Returns what an earlier copy has learned from the tests. */
+  default Optional<Lessons> lessons() {
+    return Optional.empty();
   }
 
   /** Returns whether the copy begins from the data of an earlier one, which has had the set-up. */

@@ -1,6 +1,7 @@
 package dev.ordeal.recovery;
 
 import dev.ordeal.recovery.calls.CallMap;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.recovery.overlaps.OverlapFate;
 import dev.ordeal.recovery.overlaps.OverlapMap;
 import dev.ordeal.report.search.Diagnosis;
@@ -31,6 +32,14 @@ public sealed interface CopyEvent {
 
   /** The copy has begun the traffic that its faults will meet. */
   record Sends(TrafficNote traffic) implements CopyEvent {}
+
+  /** The copy has learned flows from its tests, which have passed after them. */
+  record Taught(Lessons lessons) implements CopyEvent {}
+
+  /**
+   * Only flows have judged the present job, so its pass does not count before the tests have run.
+   */
+  record AwaitsTests() implements CopyEvent {}
 
   /** The calls of the stack are known. It comes at each step that needs them. */
   record Learned(CallMap calls, OverlapMap requests) implements CopyEvent {}

@@ -90,8 +90,12 @@ public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
     if (missed.doubt().isPresent()) {
       return RecoveryResult.of(
           Outcome.UNCLEAR,
-          "%s, and then %s, but the tests failed. %s"
-              .formatted(call.request().orElseThrow(), missed.read(), missed.doubt().get()));
+          "%s, and then %s, but the %s failed. %s"
+              .formatted(
+                  call.request().orElseThrow(),
+                  missed.read(),
+                  call.flow().isPresent() ? "flow" : "tests",
+                  missed.doubt().get()));
     }
     return passed.as(
         Outcome.LOST,

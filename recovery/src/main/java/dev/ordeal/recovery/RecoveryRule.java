@@ -74,6 +74,7 @@ public final class RecoveryRule implements Rule {
   private Optional<String> stuck = Optional.empty();
   private Phase phase = Phase.WAITING;
   private boolean repeatsFaults = true;
+  private String judge = "The tests passed";
 
   /**
    * Creates the rule.
@@ -108,6 +109,11 @@ public final class RecoveryRule implements Rule {
    */
   public void forgoRepeat() {
     repeatsFaults = false;
+  }
+
+  /** Has it say that its runs are those of flows. */
+  public void hearFlows() {
+    judge = "The requests of the tests worked";
   }
 
   /** Returns whether a run has failed or a service has crashed since the first fault. */
@@ -237,8 +243,9 @@ public final class RecoveryRule implements Rule {
     boolean isLate = lateness().isPresent();
     boolean hasRelapsed = first.relapses() > 0;
     String words =
-        "The tests passed again within %s s%s.%s%s%s"
+        "%s again within %s s%s.%s%s%s"
             .formatted(
+                judge,
                 nanos / Watch.SECOND + 1,
                 isLate ? ", without help but later than the limit of " + Durations.text(limit) : "",
                 hasRelapsed ? " Until then they passed only now and then." : "",

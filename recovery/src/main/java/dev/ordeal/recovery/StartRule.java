@@ -12,18 +12,25 @@ import java.time.Duration;
 public final class StartRule implements Rule {
   private final long fromNanos;
   private final Duration limit;
+  private final boolean needsTwo;
   private long waitedNanos;
   private boolean hasPassed;
   private boolean lastPassed;
 
-  public StartRule(long fromNanos, Duration limit) {
+  /**
+   * Creates the rule.
+   *
+   * @param needsTwo false if flows will show at less cost that each replica serves
+   */
+  public StartRule(long fromNanos, Duration limit, boolean needsTwo) {
+    this.needsTwo = needsTwo;
     this.fromNanos = fromNanos;
     this.limit = limit;
   }
 
   @Override
   public Next after(Observation run) {
-    if (run.isGood() && lastPassed) {
+    if (run.isGood() && (lastPassed || !needsTwo)) {
       return new Done(RecoveryResult.of(Outcome.RECOVERED, "The tests pass."));
     }
     waitedNanos += run.waitedNanos();

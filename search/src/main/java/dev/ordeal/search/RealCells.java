@@ -53,19 +53,22 @@ record RealCells(
           ServiceFault.FAILOVER,
           ServiceFault.SLOW);
 
-  /** The columns of a search without {@code --nemesis}. Those that find the most come first. */
+  /**
+   * The columns of a search without {@code --nemesis}. Quick ones come first, and among them those
+   * that find the most.
+   */
   private static final List<ServiceFault> DEFAULT =
       List.of(
           ServiceFault.ACTION,
           ServiceFault.FAILOVER,
-          ServiceFault.FIRST_START,
-          ServiceFault.OUTAGE,
-          ServiceFault.OUTSIDE_OUTAGE,
-          ServiceFault.PAUSE,
           ServiceFault.KILL,
           ServiceFault.RESTART,
           ServiceFault.REPLACE,
           ServiceFault.NEW_ADDRESS,
+          ServiceFault.OUTAGE,
+          ServiceFault.OUTSIDE_OUTAGE,
+          ServiceFault.FIRST_START,
+          ServiceFault.PAUSE,
           ServiceFault.SCALE_DOWN,
           ServiceFault.ROLLING_UPDATE,
           ServiceFault.EVICTION,

@@ -81,11 +81,6 @@ final class ServiceRoutes implements CallTaps, RequestSender {
     }
 
     @Override
-    public void letGo() {
-      throw new UnsupportedOperationException("holding a request needs Docker");
-    }
-
-    @Override
     public void end() {
       connection.close();
     }

@@ -2,6 +2,7 @@ package dev.ordeal.recovery.calls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.ordeal.history.text.Json;
 import dev.ordeal.targetapi.request.HttpMessage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,11 +22,13 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 import org.brotli.dec.BrotliInputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 
 /**
  * The parts of an HTTP answer that can be compared between runs.
  *
- * @param location that header; empty if it has none
+ * @param headers as {@link HttpMessage} has them
  * @param body decoded, with a character for each byte
  * @param tokens the words and numbers of its {@code Location} and its body
  * @param isWhole whether its length says that nothing is missing
@@ -34,7 +37,7 @@ import org.brotli.dec.BrotliInputStream;
  */
 public record Answer(
     int status,
-    String location,
+    Map<String, String> headers,
     String body,
     List<String> tokens,
     boolean isWhole,
@@ -71,7 +74,7 @@ public record Answer(
     String location = message.headers().getOrDefault("location", "");
     return new Answer(
         message.status(),
-        location,
+        message.headers(),
         body.orElse(""),
         tokensOf(location + " " + body.orElse("")),
         message.isWhole(),
@@ -114,6 +117,30 @@ public record Answer(
     }
   }
 
+  /** Returns that header, or nothing. */
+  public String location() {
+    return headers.getOrDefault("location", "");
+  }
+
+  /** Returns its headers in the order of their names, and its body. */
+  public String text() {
+    return new TreeMap<>(headers)
+        .entrySet().stream()
+            .map(each -> each.getKey() + ": " + each.getValue() + "\n")
+            .collect(Collectors.joining("", "", "\n" + body));
+  }
+
+  /** Returns a body that is a JSON object or array. */
+  public static Optional<JsonNode> jsonOf(String body) {
+    try {
+      return body.stripLeading().startsWith("{") || body.stripLeading().startsWith("[")
+          ? Optional.of(Json.checked(() -> Json.JSON.readTree(body.getBytes(ISO_8859_1))))
+          : Optional.empty();
+    } catch (IOException noJson) {
+      return Optional.empty();
+    }
+  }
+
   public boolean isServerError() {
     return status >= 500;
   }
@@ -147,12 +174,18 @@ public record Answer(
 
   /**
    * Returns each token with the one before it, which tells {@code ok: 1, failed: 0} from its
-   * opposite.
+   * opposite. The keys of JSON count in the order of the alphabet.
    */
-  Set<String> pairs() {
+  public Set<String> pairs() {
+    List<String> all =
+        jsonOf(body)
+            .map(
+                Json.JSON.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)::writeValueAsBytes)
+            .map(sorted -> tokensOf(location() + " " + new String(sorted, ISO_8859_1)))
+            .orElse(tokens);
     Set<String> pairs = new HashSet<>();
-    for (int i = 0; i < tokens.size(); i++) {
-      pairs.add((i == 0 ? "" : tokens.get(i - 1)) + " " + tokens.get(i));
+    for (int i = 0; i < all.size(); i++) {
+      pairs.add((i == 0 ? "" : all.get(i - 1)) + " " + all.get(i));
     }
     return pairs;
   }

@@ -45,6 +45,14 @@ public final class CallNames {
     }
   }
 
+  /** The name of a call that only asks whether its connection works. */
+  static final String PROBE = "PING";
+
+  /** A query of PostgreSQL or MySQL that does nothing, or the ping of MySQL. */
+  private static final Pattern EMPTY_QUERY =
+      Pattern.compile(
+          "(?is)(?:Q\\x00{3}.|.\\x00{3}\\x03(?:\\x00\\x01)?)(?:\\s|;|-- ping|select 1)*+\\x00?|\\x01\\x00{3}\\x0e");
+
   /** A verb that comes later is more likely part of a value. */
   private static final int VERB_WITHIN = 120;
 
@@ -108,6 +116,14 @@ public final class CallNames {
     return name.matches("|B[LRZ]\\w+|XREAD\\w*");
   }
 
+  /**
+   * Returns whether a call of this name may be an SQL statement that was prepared unseen, or that
+   * has come in one packet with its {@code BEGIN}.
+   */
+  public static boolean mayHideStatement(String name) {
+    return name.matches("|BEGIN");
+  }
+
   static boolean beginsTransaction(String name) {
     return name.matches("BEGIN|START");
   }
@@ -151,6 +167,9 @@ public final class CallNames {
   }
 
   private static String statement(String text) {
+    if (EMPTY_QUERY.matcher(text).matches()) {
+      return PROBE;
+    }
     Matcher verb = VERB.matcher(text);
     if (!verb.find() || verb.start() > VERB_WITHIN) {
       return "";

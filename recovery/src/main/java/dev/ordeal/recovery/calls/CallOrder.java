@@ -122,7 +122,8 @@ public final class CallOrder {
       } else if (kind == Kind.COMMIT || call.name().equals("ROLLBACK")) {
         inTransaction.remove(call.pair());
       }
-      if ((kind == Kind.WRITE || kind == Kind.COMMIT) && !inTransaction.contains(call.pair())) {
+      if ((kind == Kind.COMMIT || (kind == Kind.WRITE && !isCommittedLater(entry)))
+          && !inTransaction.contains(call.pair())) {
         writes
             .computeIfAbsent(
                 new Work(call.caller(), call.request(), call.when()), any -> new ArrayList<>())
@@ -140,6 +141,18 @@ public final class CallOrder {
     Map<String, Integer> counts = new HashMap<>();
     return sorted().toList().stream()
         .filter(step -> counts.merge(step.call().caller(), 1, Integer::sum) <= MOST_KILLS);
+  }
+
+  /** JDBC sends its {@code BEGIN} with the first statement, so that only the commit shows. */
+  private boolean isCommittedLater(CallMap.Entry write) {
+    return map.entries().stream()
+        .dropWhile(each -> !each.equals(write))
+        .map(CallMap.Entry::call)
+        .filter(call ->
+            call.pair().equals(write.call().pair())
+                && call.request().equals(write.call().request()))
+        .takeWhile(call -> !CallNames.beginsTransaction(call.name()))
+        .anyMatch(call -> call.name().equals("COMMIT"));
   }
 
   /** Returns the same fault for a request that cannot be sent again: the tests repeat it. */

@@ -62,7 +62,23 @@ public final class Exchange implements CallTaps.Observer {
     return again;
   }
 
-  /** Returns whether Ordeal has sent it, and not the tests. */
+  /**
+   * Returns an exchange of the same name and service, for other bytes that are still to be sent.
+   */
+  public Exchange with(byte[] bytes, long nanos) {
+    Exchange other =
+        new Exchange(
+            request,
+            service,
+            port,
+            nanos,
+            /* isRepeatable= */ true,
+            new AtomicLong(4L * Answer.MOST_BYTES));
+    other.sent(bytes);
+    return other;
+  }
+
+  /** Returns whether it is a further copy of a request. */
   public boolean isResent() {
     return isResent;
   }
@@ -93,6 +109,16 @@ public final class Exchange implements CallTaps.Observer {
     String text = sent.toString(ISO_8859_1);
     int end = text.indexOf("\r\n\r\n");
     return end < 0 ? "" : text.substring(0, end + 2);
+  }
+
+  /** Returns its first line. */
+  public String line() {
+    return head().lines().findFirst().orElse("");
+  }
+
+  /** Returns the last part of its path. */
+  public String lastSegment() {
+    return line().replaceFirst("/?(?:[?#]\\S*)? HTTP.*", "").replaceFirst(".*/", "");
   }
 
   /** Returns the request's body, with a character for each byte. */

@@ -3,6 +3,7 @@ package dev.ordeal.recovery.calls;
 import dev.ordeal.environments.CallTaps;
 import dev.ordeal.environments.CallTaps.Action;
 import dev.ordeal.environments.CallTaps.Decision;
+import dev.ordeal.environments.RequestSender;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.runner.walk.Call;
 import java.util.ArrayList;
@@ -22,7 +23,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Follows the requests and calls of one run of the tests, and breaks at most one call. Thread-safe.
+ * Follows the requests and calls of one run of the tests or of a flow, and breaks at most one call.
+ * Thread-safe.
  */
 public final class RecordedRun implements CallTaps.Listener {
   /** What comes after this many calls, or this many requests, is not looked at. */
@@ -67,7 +69,6 @@ public final class RecordedRun implements CallTaps.Listener {
   /** Ends each request that was detached or sent again. */
   private final List<Runnable> open = new ArrayList<>();
 
-  private final List<Exchange> waiting = new ArrayList<>();
   private Optional<CallTaps.Handle> heldReply = Optional.empty();
 
   /** The request whose job each worker has begun last. */
@@ -75,9 +76,6 @@ public final class RecordedRun implements CallTaps.Listener {
 
   /** A caller that is about to be killed. Its further calls never arrive. */
   private Optional<String> dying = Optional.empty();
-
-  private boolean holdsRequests;
-  private boolean hasOverlaps;
 
   private Runnable whenFull = () -> {};
   private boolean hasAimed;
@@ -99,10 +97,35 @@ public final class RecordedRun implements CallTaps.Listener {
   public synchronized Exchange resend(Exchange earlier, Resender sender) {
     Exchange again = earlier.again(clock.getAsLong(), freeBytes);
     requests.add(again);
-    sender
-        .send(earlier, again)
-        .ifPresentOrElse(sent -> open.add(sent::end), () -> again.closed(false));
+    deliver(earlier, again, sender);
     return again;
+  }
+
+  /**
+   * Sends a request of a flow, in place of any earlier try of it.
+   *
+   * @return closes its connection before the run is released
+   */
+  public synchronized Runnable send(Exchange request, Resender sender) {
+    requests.removeIf(each -> !each.isResent() && each.request().equals(request.request()));
+    requests.add(request);
+    Runnable closer = deliver(request, request, sender);
+    return () -> close(closer);
+  }
+
+  private Runnable deliver(Exchange request, Exchange observer, Resender sender) {
+    Optional<RequestSender.Sent> sent = sender.send(request, observer);
+    if (sent.isEmpty()) {
+      observer.closed(false);
+    }
+    open.add(() -> sent.ifPresent(RequestSender.Sent::end));
+    return open.getLast();
+  }
+
+  private synchronized void close(Runnable closer) {
+    if (open.remove(closer)) {
+      closer.run();
+    }
   }
 
   @Override
@@ -158,38 +181,9 @@ public final class RecordedRun implements CallTaps.Listener {
             clock.getAsLong(),
             isHttp && allowsResends,
             freeBytes);
-    hasOverlaps |=
-        isHttp && requests.stream().anyMatch(each -> each.isRepeatable() && !each.hasEnded());
     requests.add(exchange);
     handles.put(exchange, handle);
-    if (holdsRequests && exchange.isRepeatable()) {
-      waiting.add(exchange);
-      return new Decision(Action.HOLD_CALL, exchange);
-    }
     return new Decision(Action.RECORD, exchange);
-  }
-
-  /** Has each request in plain HTTP wait until it is let go, or lets them all go. */
-  public synchronized void holdRequests(boolean holds) {
-    holdsRequests = holds;
-    if (!holds) {
-      List.copyOf(waiting).forEach(this::letGo);
-    }
-  }
-
-  /** Returns the first request that waits to be let go. */
-  public synchronized Optional<Exchange> waitingRequest() {
-    return waiting.stream().findFirst();
-  }
-
-  public synchronized void letGo(Exchange request) {
-    waiting.remove(request);
-    handles.get(request).letGo();
-  }
-
-  /** Returns whether the tests have sent a request before an earlier one was answered. */
-  public synchronized boolean hasOverlaps() {
-    return hasOverlaps;
   }
 
   private Decision called(
@@ -205,15 +199,19 @@ public final class RecordedRun implements CallTaps.Listener {
             .or(() ->
                 job.map(each ->
                     next(kind.at(Optional.of(each.request()), 1).with(Call.When.AFTER_REQUEST))));
+    boolean isProbe = kind.name().equals(CallNames.PROBE);
     SeenCall call =
         new SeenCall(
             isAtReply ? inRequest.orElseThrow() : next(kind),
             inRequest,
             exchange,
             job,
-            positions.merge(exchange.map(Exchange::request), 1, Integer::sum),
+            isProbe ? 0 : positions.merge(exchange.map(Exchange::request), 1, Integer::sum),
             beginning.length);
-    calls.add(call);
+    // A pool probes a connection only now and then, and takes another if that fails.
+    if (!isProbe) {
+      calls.add(call);
+    }
     if (isFull()) {
       whenFull.run();
     }
@@ -285,13 +283,12 @@ public final class RecordedRun implements CallTaps.Listener {
     return latest;
   }
 
-  /** Returns whether a request waits, or was sent again and waits for a reply that is held. */
+  /** Returns whether a request was sent again, and waits for a reply that is held. */
   private boolean isHeld(Exchange request) {
-    return waiting.contains(request)
-        || (heldReply.isPresent()
-            && dying.isEmpty()
-            && request.isResent()
-            && hit.flatMap(each -> each.call().exchange()).equals(Optional.of(request)));
+    return heldReply.isPresent()
+        && dying.isEmpty()
+        && request.isResent()
+        && hit.flatMap(each -> each.call().exchange()).equals(Optional.of(request));
   }
 
   private Call next(Call first) {
@@ -306,13 +303,9 @@ public final class RecordedRun implements CallTaps.Listener {
     heldReply = Optional.empty();
   }
 
-  /**
-   * Releases the held reply and the waiting requests, and ends the requests that were detached or
-   * sent again.
-   */
+  /** Releases the held reply, and ends the requests that were detached or that Ordeal has sent. */
   public synchronized void release() {
     releaseReply();
-    holdRequests(false);
     open.forEach(Runnable::run);
     open.clear();
   }

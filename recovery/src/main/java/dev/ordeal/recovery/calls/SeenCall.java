@@ -69,13 +69,15 @@ public final class SeenCall implements CallTaps.Observer {
         || inRequest.equals(Optional.of(call));
   }
 
-  /** Returns whether it is where another call was, and differs only in that one has no name. */
+  /**
+   * Returns whether it is where another call was, and differs only in that one has no sure name.
+   */
   public boolean standsFor(Call call, int place) {
     return position == place
         && job.isEmpty()
         && inRun.pair().equals(call.pair())
         && inRequest.flatMap(Call::request).equals(call.request())
-        && (inRun.name().isEmpty() || call.name().isEmpty());
+        && (inRun.name().isEmpty() || CallNames.mayHideStatement(call.name()));
   }
 
   /**

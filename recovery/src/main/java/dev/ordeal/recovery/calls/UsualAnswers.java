@@ -72,6 +72,17 @@ public final class UsualAnswers {
     }
   }
 
+  /** Expects no more of each of these requests than some {@link Answer#pairs}. */
+  public void expectOnly(Map<Call.Request, Set<String>> pairs) {
+    samples.forEach((request, own) -> own.always.retainAll(pairs.getOrDefault(request, Set.of())));
+  }
+
+  /** Returns whether a request has got its usual status, but not all that it always has. */
+  public boolean lacksContent(Exchange exchange) {
+    return hasUsualStatus(exchange)
+        && isLacking(exchange.request(), exchange.answer().orElseThrow());
+  }
+
   boolean knows(Call.Request request) {
     return samples.containsKey(request);
   }

@@ -15,6 +15,7 @@ import dev.ordeal.recovery.calls.RecordedRun;
 import dev.ordeal.recovery.calls.RecordedRun.Fault;
 import dev.ordeal.recovery.calls.RecordedRun.Hit;
 import dev.ordeal.recovery.calls.SeenCall;
+import dev.ordeal.recovery.flows.Flow;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.walk.Call;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Breaks one call, and later checks whether that has lost a write or stopped the stack. */
@@ -60,6 +62,8 @@ final class CallBreaker {
   private final Duration effectLimit;
   private final Consumer<CopyEvent> events;
 
+  private Requester requester;
+
   /** The first run in which the call was broken. */
   private Optional<RunRecorder.Ended> broken = Optional.empty();
 
@@ -86,6 +90,7 @@ final class CallBreaker {
       Patience patience,
       Duration effectLimit,
       Consumer<CopyEvent> events) {
+    requester = recorder;
     this.events = events;
     this.copy = copy;
     this.recorder = recorder;
@@ -116,12 +121,25 @@ final class CallBreaker {
     return step.call().caller();
   }
 
-  /** Returns the run of the tests in which the call was broken. */
+  /** Returns the flow in which the call was broken, unless that was a run of the tests. */
+  Optional<Flow> flow() {
+    return requester.flow();
+  }
+
+  /** Returns the run in which the call was broken. */
   Optional<Observation> brokenRun() {
     return broken.map(RunRecorder.Ended::tests);
   }
 
-  void breakCall() {
+  /**
+   * Takes the step.
+   *
+   * @param first the flow of the call's request, or the tests
+   * @param tests returns the tests, with their usual answers
+   * @param isThorough whether the tests are to meet the fault too, if a flow shows nothing
+   */
+  void breakCall(Requester first, Supplier<Requester> tests, boolean isThorough) {
+    requester = first;
     if (step.runs() == 0) {
       breakBetweenRuns();
       return;
@@ -131,13 +149,23 @@ final class CallBreaker {
       return;
     }
     breakInRuns();
+    // Only the tests can tell whether a write that was sent again has counted twice.
+    if (flow().isPresent()
+        && (broken.filter(this::hasRetried).isPresent() || (isThorough && hasShownNothing()))) {
+      breakAgainIn(tests.get());
+    }
     missed =
         broken
             .filter(ended -> ended.tests().testError().isPresent())
             .filter(any -> !step.way().isLasting() && step.runs() == 1)
-            .flatMap(ended -> MissedEffect.in(ended.run(), recorder.usual()))
+            .flatMap(ended -> MissedEffect.in(ended.run(), requester.usual()))
             .filter(effect -> mayRead(effect) || !effect.mayBeOutage());
-    isDoneTwice = broken.filter(this::failsAfterRetry).isPresent() && passesAfterSingleDelivery();
+    isDoneTwice =
+        flow().isEmpty()
+            && broken
+                .filter(ended -> ended.tests().testError().isPresent() && hasRetried(ended))
+                .isPresent()
+            && passesAfterSingleDelivery();
     if (isDoneTwice) {
       missed = Optional.empty();
       return;
@@ -149,6 +177,28 @@ final class CallBreaker {
           .filter(call -> call.exchange().isPresent())
           .ifPresent(this::resendIntoFault);
     }
+  }
+
+  private boolean hasShownNothing() {
+    return hits() == 0
+        || (hits() == 1 && !waitedWithoutLimit && brokenRun().orElseThrow().isGood());
+  }
+
+  /** Keeps what the flow has seen if the call does not come again, since the stack may be stuck. */
+  private void breakAgainIn(Requester tests) {
+    Requester ofFlow = requester;
+    Optional<RunRecorder.Ended> firstRun = broken;
+    List<SeenCall> firstCalls = List.copyOf(hitCalls);
+    requester = tests;
+    broken = Optional.empty();
+    hitCalls.clear();
+    breakInRuns();
+    if (broken.isEmpty()) {
+      requester = ofFlow;
+      broken = firstRun;
+      hitCalls.addAll(firstCalls);
+    }
+    hit = broken.flatMap(ended -> ended.run().hit());
   }
 
   private boolean waitsForRecovery(MissedEffect effect) {
@@ -170,18 +220,17 @@ final class CallBreaker {
   }
 
   /**
-   * Returns whether the caller has sent a write again whose reply was lost, and the tests have then
-   * failed although no request got an error. The first call of a job only fetches it.
+   * Returns whether the caller has sent a write again whose reply was lost, and no request has got
+   * an error. The first call of a job only fetches it.
    */
-  private boolean failsAfterRetry(RunRecorder.Ended ended) {
+  private boolean hasRetried(RunRecorder.Ended ended) {
     Call call = step.call();
     return step.way() == CallFault.DROP_REPLY
         && CallNames.addsUp(call.name())
-        && ended.tests().testError().isPresent()
         && ended.run().count(call) > map.count(call)
         && !map.beginsJob(call)
-        && hit.flatMap(each -> each.call().cause()).filter(recorder.usual()::isUsual).isPresent()
-        && ended.run().requests().stream().allMatch(recorder.usual()::hasUsualStatus);
+        && hit.flatMap(each -> each.call().cause()).filter(requester.usual()::isUsual).isPresent()
+        && ended.run().requests().stream().allMatch(requester.usual()::hasUsualStatus);
   }
 
   /**
@@ -189,7 +238,7 @@ final class CallBreaker {
    */
   private boolean passesAfterSingleDelivery() {
     RunRecorder.Ended ended =
-        recorder.run(Optional.of(new Fault(CallFault.DROP_CALL, target(false))));
+        requester.run(Optional.of(new Fault(CallFault.DROP_CALL, target(false))));
     recorder.end(ended.run());
     return ended.run().hit().isPresent() && ended.tests().isGood();
   }
@@ -199,7 +248,7 @@ final class CallBreaker {
     for (int tries = patience == Patience.FIRST_LOOK ? MISSES : 2 * MISSES;
         tries > 0 && hits() < step.runs();
         runs++) {
-      RunRecorder.Ended ended = recorder.run(Optional.of(fault(target(isByPosition))));
+      RunRecorder.Ended ended = requester.run(Optional.of(fault(target(isByPosition))));
       recorder.flush();
       restarts.finishKill();
       Optional<Hit> now = ended.run().hit();
@@ -231,13 +280,13 @@ final class CallBreaker {
    * interrupted. That request must leave the tests working if its call is not broken.
    */
   private void breakBetweenRuns() {
-    RecordedRun run = recorder.runPlainly().run();
+    RecordedRun run = requester.runPlainly().run();
     Optional<SeenCall> call =
         run.find(target(false)).or(() -> run.find(target(step.position().isPresent())));
     Optional<Exchange> request = call.flatMap(this::repeatable);
     if (request.isPresent()) {
       recorder.resend(request.get(), Exchange::hasEnded);
-      failsWhenRepeated = !recorder.runPlainly().tests().isGood();
+      failsWhenRepeated = !requester.runPlainly().tests().isGood();
       call.filter(any -> !failsWhenRepeated).ifPresent(this::resendIntoFault);
     }
   }
@@ -268,6 +317,10 @@ final class CallBreaker {
       recorder.attach();
       Optional<Answer> answer = recorder.resend(effect.read(), Exchange::isComplete).answer();
       answer.ifPresent(effect::add);
+      if (effect.persists() && requester.changesByItself(effect.read())) {
+        missed = Optional.empty();
+        return;
+      }
       long waited = copy.now() - since;
       boolean isOverdue = waited >= effectLimit.toNanos();
       if (effect.isExplained() || (isOverdue && (effect.persists() || answer.isEmpty()))) {
@@ -336,7 +389,8 @@ final class CallBreaker {
             .map(effect ->
                 new BrokenCall.Missed(effect.words(), brokenRun().orElseThrow(), doubtOf(effect))),
         failsWhenRepeated,
-        brokenRun().filter(any -> isDoneTwice));
+        brokenRun().filter(any -> isDoneTwice),
+        flow().map(Flow::words));
   }
 
   private Optional<String> doubtOf(MissedEffect effect) {
@@ -350,7 +404,7 @@ final class CallBreaker {
   }
 
   private String fateOf(Exchange request) {
-    String how = recorder.usual().isUsual(request) ? " was answered as usual, with " : " got ";
+    String how = requester.usual().isUsual(request) ? " was answered as usual, with " : " got ";
     return request.request().words()
         + request.answer().map(answer -> how + answer.status()).orElse(" got no readable answer");
   }
@@ -362,6 +416,6 @@ final class CallBreaker {
     for (int sent = 0; sent < 2 * resends && isAnswered; sent++) {
       isAnswered = recorder.resend(request.orElseThrow(), Exchange::hasEnded).hasEnded();
     }
-    return IntStream.range(0, runs).allMatch(any -> recorder.runPlainly().tests().isGood());
+    return IntStream.range(0, runs).allMatch(any -> requester.runPlainly().tests().isGood());
   }
 }

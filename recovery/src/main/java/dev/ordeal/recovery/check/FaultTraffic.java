@@ -2,9 +2,11 @@ package dev.ordeal.recovery.check;
 
 import dev.ordeal.recovery.GracefulStops;
 import dev.ordeal.recovery.RunningCopy;
+import dev.ordeal.recovery.flows.Flow;
 import dev.ordeal.recovery.traffic.CopyTraffic;
 import dev.ordeal.runner.cells.RecoveryResult;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -60,6 +62,7 @@ final class FaultTraffic {
    * working.
    */
   void prepare() {
+    source.begin();
     if (stale.isPresent() && stale.equals(source.sending())) {
       // The write of an item would be taken for a request of the tests, and be repeated.
       items.ifPresent(ItemClients::stop);
@@ -68,6 +71,24 @@ final class FaultTraffic {
     }
     isMeasuring = source.sending().isPresent();
     source.sending().ifPresent(each -> each.fullUntil(Long.MAX_VALUE));
+  }
+
+  /** Returns the flows that it sends. */
+  List<Flow> flows() {
+    return source.sending().map(CopyTraffic::flows).orElse(List.of());
+  }
+
+  /** Returns whether a request has failed or hung since the latest fault began. */
+  boolean noticesFault() {
+    return source
+        .sending()
+        .filter(each -> each.hasTroubleSince(copy.faults().changedAtNanos()))
+        .isPresent();
+  }
+
+  /** Hears that the flows fail although the tests pass, so that the next fault needs new ones. */
+  void distrust() {
+    stale = source.sending();
   }
 
   /** Ends the traffic for good, since it would disturb what follows. */

@@ -4,7 +4,9 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.ControlRule;
 import dev.ordeal.recovery.RunningCopy;
-import dev.ordeal.recovery.calls.RecordedRun;
+import dev.ordeal.recovery.calls.CallNames;
+import dev.ordeal.recovery.flows.Flow;
+import dev.ordeal.recovery.flows.Users;
 import dev.ordeal.recovery.overlaps.Harm;
 import dev.ordeal.recovery.overlaps.HarmRule;
 import dev.ordeal.recovery.overlaps.Order;
@@ -26,8 +28,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Overlaps the requests of the tests on one copy of a stack, and measures what the same requests
- * get one at a time.
+ * Overlaps the requests of one flow on one copy of a stack, and measures what the same requests get
+ * one at a time.
  */
 final class OverlapSteps {
   private static final long SECOND = 1_000_000_000L;
@@ -56,7 +58,7 @@ final class OverlapSteps {
       Optional<OverlapFinding> finding,
       String words) {}
 
-  /** Unwinds an overlap after which the tests no longer pass. */
+  /** Unwinds an overlap after which its flow no longer works. */
   private static final class Spoiled extends RuntimeException {
     private static final long serialVersionUID = 1;
     private final OverlapFate fate;
@@ -71,26 +73,28 @@ final class OverlapSteps {
   private final RunRecorder recorder;
   private final Baseline baseline;
   private final OverlapMap map;
-  private final List<TestRequest> usual;
+  private final Users users;
+  private final Flow flow;
   private final Map<Place, Order> orders = new HashMap<>();
   private final Set<Order.Field> varying = new HashSet<>();
   private Order plain = new Order("not sent", List.of());
+  private List<TestRequest> usual = List.of();
   private int hits;
   private boolean wasCopyQueued;
 
-  /** Learns from three runs that have passed. */
   OverlapSteps(
-      RunningCopy stack, RunRecorder recorder, Baseline baseline, List<RecordedRun> passed) {
+      RunningCopy stack,
+      RunRecorder recorder,
+      Baseline baseline,
+      OverlapMap map,
+      Users users,
+      Flow flow) {
     this.stack = stack;
     this.recorder = recorder;
     this.baseline = baseline;
-    map = OverlapMap.of(passed.get(1), passed.get(2), recorder.resender(), baseline.runNanos());
-    usual = TestRequest.in(passed.get(2));
-    passed.forEach(this::addPlain);
-  }
-
-  OverlapMap map() {
-    return map;
+    this.map = map;
+    this.users = users;
+    this.flow = flow;
   }
 
   /** Returns how often the requests of the latest step have overlapped. */
@@ -98,8 +102,24 @@ final class OverlapSteps {
     return hits;
   }
 
-  private void addPlain(RecordedRun run) {
-    Order all = plain.with(RunAnswers.of(run, Optional.empty(), Optional.empty(), usual));
+  private OverlapRun begin(Optional<Call> held) {
+    return new OverlapRun(stack, recorder, map, users, flow, held);
+  }
+
+  /** Runs the flow without a copy, and learns from that unless it returns a failure. */
+  private Optional<String> runPlainly() {
+    OverlapRun run = begin(Optional.empty());
+    run.finish();
+    Optional<String> failure = run.answers(usual).failure();
+    if (failure.isEmpty()) {
+      usual = usual.isEmpty() ? run.requests() : usual;
+      addPlain(run.answers(usual));
+    }
+    return failure;
+  }
+
+  private void addPlain(RunAnswers run) {
+    Order all = plain.with(run);
     varying.addAll(all.varying());
     plain =
         new Order(
@@ -112,9 +132,17 @@ final class OverlapSteps {
    *
    * @param tries how many runs may miss its call
    */
-  Ended take(Overlap step, int tries) {
+  Ended take(Overlap asked, int tries) {
     hits = 0;
     wasCopyQueued = false;
+    Overlap step = withKnownCall(asked);
+    for (int left = ControlRule.LASTING; plain.runs().size() < KEPT_RUNS; left--) {
+      if (runPlainly().isPresent() && left <= 1) {
+        return without(
+            OverlapFate.NOT_MET,
+            "The flow of %s does not work on this copy.".formatted(step.request().words()));
+      }
+    }
     try {
       Optional<Overlapped> first = Optional.empty();
       boolean isKnown =
@@ -127,24 +155,38 @@ final class OverlapSteps {
         return without(
             OverlapFate.QUEUED, "The service did not begin with the copy before its original.");
       }
-      return first
-          .map(this::judge)
-          .orElseGet(() ->
-              without(
-                  OverlapFate.NOT_MET,
-                  map.remark()
-                          .map(Phrases::capitalized)
-                          .orElse("The call did not come, or its request did not wait for it")
-                      + "."));
+      return first.map(this::judge).orElseGet(() -> notMet(map));
     } catch (Spoiled e) {
       return without(
           e.fate,
-          "The tests no longer pass since a copy of %s was sent: %s."
+          "The requests of the tests no longer work since a copy of %s was sent: %s."
               .formatted(step.request().words(), e.getMessage()));
     }
   }
 
-  private static Ended without(OverlapFate fate, String words) {
+  /** A stored scenario may know a prepared statement only by its place among the calls. */
+  private Overlap withKnownCall(Overlap step) {
+    List<Call> calls = map.find(step.request()).orElseThrow().calls();
+    return calls.stream()
+        .filter(
+            call -> !calls.contains(step.call()) && CallNames.mayHideStatement(step.call().name()))
+        .filter(call -> call.pair().equals(step.call().pair()))
+        .skip(step.call().number() - 1L)
+        .findFirst()
+        .map(call -> new Overlap(call, step.until(), step.isLate()))
+        .orElse(step);
+  }
+
+  static Ended notMet(OverlapMap map) {
+    return without(
+        OverlapFate.NOT_MET,
+        map.remark()
+                .map(Phrases::capitalized)
+                .orElse("The call did not come, or its request did not wait for it")
+            + ".");
+  }
+
+  static Ended without(OverlapFate fate, String words) {
     return new Ended(fate, Optional.empty(), Optional.empty(), words);
   }
 
@@ -241,19 +283,20 @@ final class OverlapSteps {
   }
 
   private RunAnswers alone(Place place, Optional<Call> held, long pauseNanos) {
-    RunAnswers answers =
-        new SteppedRun(stack, recorder, map, usual, held)
-            .alone(place.request(), place.after(), pauseNanos);
+    OverlapRun run = begin(held);
+    run.alone(place.request(), place.after(), pauseNanos);
+    RunAnswers answers = run.answers(usual);
     awaitPass(answers, OverlapFate.LEFT_DATA);
     return answers;
   }
 
   private Optional<Overlapped> overlap(Overlap step) {
-    SteppedRun run = new SteppedRun(stack, recorder, map, usual, Optional.of(step.call()));
-    Optional<Overlapped> seen = run.overlap(step);
+    OverlapRun run = begin(Optional.of(step.call()));
+    Optional<Overlapped> seen =
+        run.overlap(step) ? Optional.of(run.seen(step, usual)) : Optional.empty();
     wasCopyQueued = run.isCopyQueued();
     hits += seen.isPresent() ? 1 : 0;
-    RunAnswers answers = seen.map(Overlapped::answers).orElseGet(run::answers);
+    RunAnswers answers = run.answers(usual);
     awaitPass(answers, answers.hasServerError() ? OverlapFate.STUCK : OverlapFate.LEFT_DATA);
     return seen;
   }
@@ -262,12 +305,11 @@ final class OverlapSteps {
   private void awaitPass(RunAnswers before, OverlapFate otherwise) {
     long untilNanos = stack.now() + (before.hasServerError() ? baseline.suspicionNanos() : 0);
     for (int failed = 0; before.failure().isPresent() || before.hasServerError(); failed++) {
-      RunRecorder.Ended ended = recorder.runPlainly();
-      if (ended.tests().isGood()) {
-        addPlain(ended.run());
+      Optional<String> failure = runPlainly();
+      if (failure.isEmpty()) {
         return;
       } else if (failed >= ControlRule.LASTING && stack.now() >= untilNanos) {
-        throw new Spoiled(otherwise, ended.tests().problem());
+        throw new Spoiled(otherwise, failure.get());
       }
       stack.sleepUntil(stack.now() + SECOND);
     }

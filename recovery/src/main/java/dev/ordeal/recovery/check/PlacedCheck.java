@@ -61,8 +61,9 @@ record PlacedCheck(
    * Runs it, and kills a command that exceeds the limit.
    *
    * @param id the value of {@code $ID}, for a command whose last word is a line for the shell
+   * @return kills the command, which then never ends
    */
-  void run(OptionalInt id, Duration limit, Consumer<Ended> then) {
+  Runnable run(OptionalInt id, Duration limit, Consumer<Ended> then) {
     if (check instanceof TestSuite.OpenPort open) {
       Optional<String> problem =
           open.ports().stream().anyMatch(container.orElseThrow()::listens)
@@ -74,7 +75,7 @@ record PlacedCheck(
                           .map(String::valueOf)
                           .collect(Collectors.joining(" or ")));
       copy.scheduler().execute(() -> then.accept(new Ended("", problem, /* wasCutOff= */ false)));
-      return;
+      return () -> {};
     }
     List<String> words =
         new ArrayList<>(
@@ -83,13 +84,13 @@ record PlacedCheck(
                 : ((TestSuite.Command) check).words());
     id.ifPresent(
         number -> words.add("export ID=" + number + "; " + words.remove(words.size() - 1)));
-    await(
+    return await(
         container.isPresent() ? container.get().run(words) : copy.containers().runOnHost(words),
         limit,
         then);
   }
 
-  private void await(Containers.Execution execution, Duration limit, Consumer<Ended> then) {
+  private Runnable await(Containers.Execution execution, Duration limit, Consumer<Ended> then) {
     Scheduler scheduler = copy.scheduler();
     String subject = "the command " + (container.isPresent() ? "in " + name : "on the host") + " ";
     AtomicBoolean isKilled = new AtomicBoolean();
@@ -125,6 +126,11 @@ record PlacedCheck(
                       problem(exit).map(subject::concat),
                       exit.code().stream().allMatch(CUT_OFF::contains)));
             }));
+    return () -> {
+      timer.cancel();
+      isKilled.set(true);
+      execution.kill();
+    };
   }
 
   private static Optional<String> problem(Containers.Exit exit) {

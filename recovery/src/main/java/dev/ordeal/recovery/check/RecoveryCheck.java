@@ -4,6 +4,7 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.recovery.ActionRun;
+import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.ControlRule;
 import dev.ordeal.recovery.Coordinator;
 import dev.ordeal.recovery.CopyEvent;
@@ -15,6 +16,7 @@ import dev.ordeal.recovery.RunningCopy;
 import dev.ordeal.recovery.SetupRule;
 import dev.ordeal.recovery.StartRule;
 import dev.ordeal.recovery.Urgency;
+import dev.ordeal.recovery.flows.Flow;
 import dev.ordeal.recovery.overlaps.OverlapFate;
 import dev.ordeal.runner.cells.DiscardedFiles;
 import dev.ordeal.runner.cells.RecoveryResult;
@@ -27,6 +29,7 @@ import dev.ordeal.runner.phases.Recorder;
 import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +53,7 @@ final class RecoveryCheck {
   private final RecoveryEvidence evidence;
   private final Optional<ItemClients> items;
   private final TestRuns runs;
+  private final FlowSource flows;
   private final TrafficSource source;
   private final FaultTraffic traffic;
   private final FaultMoments moments;
@@ -92,7 +96,8 @@ final class RecoveryCheck {
         interruptsStart || suite.onlyWrites() || suite.isOfHealth()
             ? TrafficMode.OFF
             : settings.get(CommandWorkload.TRAFFIC);
-    source = new TrafficSource(copy, mode, runs, coordinator);
+    flows = new FlowSource(copy, mode, runs, items.isPresent(), coordinator.lessons());
+    source = new TrafficSource(copy, flows, runs, coordinator);
     traffic = new FaultTraffic(copy, source, evidence, items);
     moments = new FaultMoments(copy, suite, mode, evidence, traffic, runs, coordinator);
     egress = new EgressCheck(copy);
@@ -149,7 +154,8 @@ final class RecoveryCheck {
         return result;
       }
     }
-    return follow(watched(new StartRule(copy.now(), limit)), Urgency.USUAL);
+    runs.awaitHealth();
+    return follow(watched(new StartRule(copy.now(), limit, !flows.spareRuns())), Urgency.USUAL);
   }
 
   /** A start that was interrupted is judged by its own evidence. */
@@ -187,6 +193,11 @@ final class RecoveryCheck {
 
   /** Begins a run of the tests, and calls back when the walk can go on. It does not block. */
   void runInFault(WalkStep.RunSuite step, Runnable then) {
+    // This run would only show that the tests notice the fault.
+    if (leavesTestsForLater() && traffic.noticesFault()) {
+      then.run();
+      return;
+    }
     runs.begin(
         Urgency.HIGH,
         () -> {},
@@ -202,6 +213,10 @@ final class RecoveryCheck {
     }
   }
 
+  private boolean leavesTestsForLater() {
+    return flows.spareRuns() && coordinator.runsTestsLater();
+  }
+
   /** A fault must not last longer because the run in its middle has waited for its turn. */
   long lateNanos() {
     return lateNanos;
@@ -215,7 +230,7 @@ final class RecoveryCheck {
           goOn(watch(watch, patience == Patience.BRIEF), Patience.FULL);
       case WalkStep.LearnCalls _ ->
           coordinator.tell(
-              new CopyEvent.Learned(beginCalls().learn(), calls.orElseThrow().overlaps().map()));
+              new CopyEvent.Learned(beginCalls().learn(), calls.orElseThrow().requests()));
       case WalkStep.LearnStart start -> {
         coordinator.tell(new CopyEvent.LearnedStart(beginCalls().learnStart(start.service())));
         goOn(
@@ -224,7 +239,9 @@ final class RecoveryCheck {
       }
       case WalkStep.BreakCall broken -> {
         items.filter(any -> brokenCall().isEmpty()).ifPresent(ItemClients::forget);
-        calls.orElseThrow().take(broken, patience, limit(), coordinator::tell);
+        calls
+            .orElseThrow()
+            .take(broken, patience, limit(), !leavesTestsForLater(), coordinator::tell);
       }
       case WalkStep.Act act -> {
         Observation command = runs.act(act.name());
@@ -250,14 +267,19 @@ final class RecoveryCheck {
   private CallSteps beginCalls() {
     items.ifPresent(ItemClients::stop);
     source.stop();
-    calls = calls.or(() -> Optional.of(new CallSteps(copy, runs, moments)));
+    calls = calls.or(() -> Optional.of(new CallSteps(copy, runs, moments, flows)));
     return calls.get();
   }
 
   private void overlap(WalkStep.Overlap step, Patience patience) {
     long beganNanos = copy.now();
     OverlapSteps.Ended ended =
-        calls.orElseThrow().take(step, patience == Patience.FIRST_LOOK ? 1 : 3);
+        calls
+            .orElseThrow()
+            .take(step, patience == Patience.FIRST_LOOK ? 1 : 3, !leavesTestsForLater());
+    if (leavesTestsForLater()) {
+      coordinator.tell(new CopyEvent.AwaitsTests());
+    }
     coordinator.tell(new CopyEvent.Overlapped(ended.fate(), ended.waiting()));
 
     boolean isClear =
@@ -320,14 +342,22 @@ final class RecoveryCheck {
 
   /** Items come first and alone, since the tests are not to blame for a backlog. */
   private RecoveryResult watch(WalkStep.WatchSuite step, boolean isBrief) {
+    if (!isBrief) {
+      source.begin();
+    }
+    // Slow tests have just passed four times, so one more run at the end of the watch will do.
+    boolean runsOnce = leavesTestsForLater() && step.equals(WalkStep.WatchSuite.USUAL);
+    if (runsOnce) {
+      copy.sleepUntil(copy.now() + RecoveryResult.WATCH_NANOS);
+    }
     if (items.isPresent() && !isBrief) {
       items.get().writeAtLeast(step.items());
       copy.sleepUntil(copy.now() + Math.max(step.nanos(), runs.baseline().watchLength().toNanos()));
       evidence.add(items.get().count(limit()));
     }
     ControlRule rule =
-        isBrief
-            ? new ControlRule(step.runs(), step.nanos(), copy.now())
+        isBrief || runsOnce
+            ? new ControlRule(Math.max(1, step.runs()), step.nanos(), copy.now())
             : new ControlRule(runs.baseline(), step, copy.now());
     RecoveryResult result = follow(rule, Urgency.USUAL);
     if (rule.haveTestsKeptFailing()) {
@@ -350,14 +380,34 @@ final class RecoveryCheck {
     if (known.isPresent()) {
       return judge(known.get());
     }
-    RecoveryRule rule = recovery(patience);
-    if (evidence.newSteps().stream().anyMatch(WalkStep.Act.class::isInstance)) {
-      rule.forgoRepeat();
-    }
     long endedNanos = copy.faults().changedAtNanos();
     Optional<CallBreaker> call = brokenCall();
+    FlowWatch watch = flowWatch();
+    call.flatMap(CallBreaker::brokenRun).ifPresent(evidence::ranInBrokenCall);
+    List<Observation.Exit> crashes = new ArrayList<>(runs.newExits());
+    long untilNanos = endedNanos + Math.min(limit().toNanos(), runs.baseline().suspicionNanos());
+    Optional<RecoveryRule> ofFlows =
+        Optional.of(recovery(patience, new Baseline(0, runs.baseline().startNanos()), crashes))
+            .filter(any -> leavesTestsForLater() && watch.hasFlows());
+    if (watch.hasFlows()) {
+      coordinator.tell(new CopyEvent.Working("watching whether the flows work"));
+      traffic.faultsEnded(endedNanos);
+    }
+    Optional<RecoveryResult> pass =
+        ofFlows.flatMap(each ->
+            watch.follow(
+                each, untilNanos, (round, next) -> evidence.observed(each, round, next), crashes));
+    RecoveryRule rule =
+        ofFlows
+            .filter(any -> pass.isPresent())
+            .orElseGet(() -> recovery(patience, runs.baseline(), crashes));
+    pass.ifPresent(any -> coordinator.tell(new CopyEvent.AwaitsTests()));
     RecoveryResult result =
-        follow(rule, patience == Patience.FIRST_LOOK ? Urgency.USUAL : Urgency.HIGH);
+        pass.orElseGet(() -> {
+          watch.awaitWorking(untilNanos);
+          return follow(
+              rule, patience == Patience.FIRST_LOOK ? Urgency.USUAL : Urgency.HIGH, watch);
+        });
     call.map(each -> each.examine(result, rule)).ifPresent(evidence::add);
     if (items.isPresent() && result.outcome().isPass()) {
       // The item of a broken call may have been refused, which says nothing of later ones.
@@ -371,38 +421,66 @@ final class RecoveryCheck {
                       : limit()));
     }
     traffic.examine(result, endedNanos, limit());
+    if (pass.isEmpty()
+        && result.outcome().isPass()
+        && call.isEmpty()
+        && flowWatch().failure().isPresent()) {
+      traffic.distrust();
+    }
     return judge(result);
   }
 
-  private RecoveryRule recovery(Patience patience) {
-    brokenCall().flatMap(CallBreaker::brokenRun).ifPresent(evidence::ranInBrokenCall);
+  /** Flows show nothing of a fault that they do not reach, or that has interrupted the tests. */
+  private FlowWatch flowWatch() {
+    List<Flow> fit =
+        brokenCall()
+            .map(call -> call.flow().stream().toList())
+            .orElse(
+                flows.spareRuns() && evidence.runsInFaults().stream().allMatch(Observation::isGood)
+                    ? traffic.flows()
+                    : List.of());
+    return new FlowWatch(copy, runs, flows, fit);
+  }
+
+  private RecoveryRule recovery(
+      Patience patience, Baseline baseline, List<Observation.Exit> crashes) {
     // A first look restarts the caller first, and believes that if it helps.
     Optional<String> caller =
         brokenCall().filter(any -> patience == Patience.FIRST_LOOK).map(CallBreaker::caller);
     List<String> faulted = ServiceFault.hitBy(copy.target(), evidence.newSteps());
     boolean hitsNoNode = evidence.newSteps().stream().anyMatch(WalkStep::hitsNoNode);
-    return new RecoveryRule(
-        runs.baseline(),
-        evidence.faults(readyNanos, runs.newExits()),
-        limit(),
-        patience,
-        ServicesTarget.servicesOf(copy.target()).stream()
-            .sorted(
-                Comparator.comparing(
-                        (Service each) -> Collections.disjoint(each.dependencies(), faulted))
-                    // The restart of a server could undo an action, or make its clients begin anew.
-                    .thenComparing(each ->
-                        hitsNoNode
-                            && (faulted.contains(each.name()) || each.dependencies().isEmpty()))
-                    .thenComparing(each -> hitsNoNode && faulted.contains(each.name())))
-            .map(Service::name)
-            .toList(),
-        () -> caller.or(coordinator::knownStuck),
-        suite.isOfHealth());
+    RecoveryRule rule =
+        new RecoveryRule(
+            baseline,
+            evidence.faults(readyNanos, List.copyOf(crashes)),
+            limit(),
+            patience,
+            ServicesTarget.servicesOf(copy.target()).stream()
+                .sorted(
+                    Comparator.comparing(
+                            (Service each) -> Collections.disjoint(each.dependencies(), faulted))
+                        // The restart of a server could undo an action, or make its clients begin
+                        // anew.
+                        .thenComparing(each ->
+                            hitsNoNode
+                                && (faulted.contains(each.name()) || each.dependencies().isEmpty()))
+                        .thenComparing(each -> hitsNoNode && faulted.contains(each.name())))
+                .map(Service::name)
+                .toList(),
+            () -> caller.or(coordinator::knownStuck),
+            suite.isOfHealth());
+    if (evidence.newSteps().stream().anyMatch(WalkStep.Act.class::isInstance)) {
+      rule.forgoRepeat();
+    }
+    return rule;
+  }
+
+  private RecoveryResult follow(Rule rule, Urgency ofFirstRun) {
+    return follow(rule, ofFirstRun, new FlowWatch(copy, runs, flows, List.of()));
   }
 
   /** Runs the tests and restarts services as a rule asks, until it has decided. */
-  private RecoveryResult follow(Rule rule, Urgency ofFirstRun) {
+  private RecoveryResult follow(Rule rule, Urgency ofFirstRun, FlowWatch watch) {
     boolean isSuspected = coordinator.equals(Coordinator.NONE);
     boolean isExplained = isSuspected;
     for (Urgency urgency = ofFirstRun; ; ) {
@@ -422,8 +500,14 @@ final class RecoveryCheck {
         case Rule.RunAt later -> {
           copy.sleepUntil(later.nanos());
           if (rule instanceof RecoveryRule recovery && !run.isGood()) {
-            traffic.awaitAnswers(recovery.nextDecisionNanos());
+            if (watch.hasFlows()) {
+              watch.awaitWorking(recovery.nextDecisionNanos());
+            } else {
+              traffic.awaitAnswers(recovery.nextDecisionNanos());
+            }
             urgency = recovery.urgencyAt(copy.now());
+          } else if (!runs.hasStarted() && !runs.needsSetup() && !run.isGood()) {
+            runs.awaitHealth();
           }
         }
         case Rule.Restart restart -> {
@@ -458,15 +542,16 @@ final class RecoveryCheck {
     if (runs.hasStarted() && evidence.hasNewFaults()) {
       traffic.faultsEnded(copy.faults().changedAtNanos());
     }
-    Optional<TrafficRecorder> recorder = source.recorder().filter(any -> !runs.needsSetup());
-    recorder.ifPresent(TrafficRecorder::prepare);
+    Optional<FlowSource> recorder =
+        Optional.of(flows).filter(any -> !runs.needsSetup() && !runs.hasStarted());
+    recorder.ifPresent(FlowSource::prepareRun);
     Observation run =
         runs.observe(
             urgency,
             () -> {
               calls.ifPresent(CallSteps::checking);
               egress.runBegins();
-              recorder.ifPresent(TrafficRecorder::runBegins);
+              recorder.ifPresent(FlowSource::runBegins);
             });
     calls.ifPresent(each -> each.checked(run));
     egress.ran(run);
@@ -514,6 +599,7 @@ final class RecoveryCheck {
     if (!isOver) {
       isOver = true;
       source.stop();
+      runs.abandon();
       history.recovered(result);
       copy.end();
     }

@@ -12,11 +12,10 @@ import dev.ordeal.recovery.calls.Resender;
 import dev.ordeal.recovery.calls.UsualAnswers;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Runs the tests, or sends one of their requests again, while the taps of the stack follow. */
-final class RunRecorder {
+final class RunRecorder implements Requester {
   private static final long LONGEST_ANSWER_NANOS = 10_000_000_000L;
 
   /** A run with what the taps have seen of it. */
@@ -29,12 +28,18 @@ final class RunRecorder {
   private final CallTaps taps;
   private final TestRuns tests;
   private final Optional<ItemClients> items;
-  private final CallNames names = new CallNames();
+  private final CallNames names;
   private final UsualAnswers usual = new UsualAnswers();
   private Optional<RecordedRun> present = Optional.empty();
   private Optional<String> problem = Optional.empty();
 
-  RunRecorder(RunningCopy copy, CallTaps taps, TestRuns tests, Optional<ItemClients> items) {
+  RunRecorder(
+      RunningCopy copy,
+      CallTaps taps,
+      TestRuns tests,
+      Optional<ItemClients> items,
+      CallNames names) {
+    this.names = names;
     this.copy = copy;
     this.taps = taps;
     this.tests = tests;
@@ -53,7 +58,8 @@ final class RunRecorder {
     return taps.blindSpot();
   }
 
-  UsualAnswers usual() {
+  @Override
+  public UsualAnswers usual() {
     return usual;
   }
 
@@ -75,8 +81,8 @@ final class RunRecorder {
   }
 
   /** Does the same, and also hears the calls until the run is {@link #end ended}. */
-  RecordedRun listenToCalls() {
-    RecordedRun run = new RecordedRun(names, Optional.empty(), copy::now);
+  RecordedRun listenToCalls(Optional<RecordedRun.Fault> fault) {
+    RecordedRun run = new RecordedRun(names, fault, copy::now);
     hearCalls(run);
     return run;
   }
@@ -96,7 +102,8 @@ final class RunRecorder {
   }
 
   /** Hands in one item if the stack has such commands, and runs the tests. */
-  Ended run(Optional<RecordedRun.Fault> fault) {
+  @Override
+  public Ended run(Optional<RecordedRun.Fault> fault) {
     attach();
     RecordedRun run = new RecordedRun(names, fault, copy::now);
     if (items.isEmpty()) {
@@ -109,26 +116,11 @@ final class RunRecorder {
     return new Ended(run, tests.run(Urgency.USUAL, () -> {}));
   }
 
-  /** Does the same without a fault, and ends the run. */
-  Ended runPlainly() {
+  @Override
+  public Ended runPlainly() {
     Ended ended = run(Optional.empty());
     end(ended.run());
     return ended;
-  }
-
-  /** Begins a run of the tests whose requests are held, and waits until it has its turn. */
-  RecordedRun beginHeld(Optional<RecordedRun.Fault> fault, Consumer<Observation> ended) {
-    attach();
-    RecordedRun run = new RecordedRun(names, fault, copy::now);
-    run.holdRequests(true);
-    return copy.await(then ->
-        tests.begin(
-            Urgency.USUAL,
-            () -> {
-              hearCalls(run);
-              then.accept(run);
-            },
-            ended));
   }
 
   private void hearCalls(RecordedRun run) {

@@ -28,7 +28,7 @@ final class SuiteRunner {
   private final Coordinator turns;
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private int runs;
-  private volatile boolean isRunning;
+  private Optional<Runnable> killer = Optional.empty();
 
   /** Creates a runner; {@code ids} gives each command its {@code $ID}, if it needs one. */
   SuiteRunner(
@@ -45,17 +45,15 @@ final class SuiteRunner {
   }
 
   /**
-   * Runs the tests once earlier runs have ended, and calls {@code beginning} just before that. A
-   * command that exceeds the limit is killed.
+   * Runs the tests once earlier runs have ended, and kills a command that exceeds the limit.
+   *
+   * @param beginning is called when the run is due, and calls back to let it begin
    */
-  void run(Duration limit, Urgency urgency, Runnable beginning, Consumer<Observation> then) {
+  void run(
+      Duration limit, Urgency urgency, Consumer<Runnable> beginning, Consumer<Observation> then) {
     enqueue(() -> {
       long due = scheduler.now();
-      Runnable run =
-          () -> {
-            beginning.run();
-            runNow(due, limit, then);
-          };
+      Runnable run = () -> beginning.accept(() -> runNow(due, limit, then));
       if (usesHost()) {
         turns.awaitTurn(urgency, () -> scheduler.execute(run));
       } else {
@@ -71,12 +69,12 @@ final class SuiteRunner {
   private void runNow(long dueNanos, Duration limit, Consumer<Observation> then) {
     long began = scheduler.now();
     runs++;
-    isRunning = true;
+
     runFrom(
         0,
         limit,
         (output, error) -> {
-          isRunning = false;
+          killer = Optional.empty();
           if (usesHost()) {
             turns.tell(new CopyEvent.EndsTurn());
           }
@@ -115,28 +113,37 @@ final class SuiteRunner {
   private void runFrom(int index, Duration limit, BiConsumer<String, Optional<String>> then) {
     PlacedCheck part = parts.get(index);
     int process = history.beginSuite(part.name());
-    part.run(
-        ids.get(),
-        limit,
-        ended -> {
-          String shown = ended.shown();
-          Optional<String> error = ended.error();
-          history.endSuite(process, part.name(), shown, error);
-          if (error.isPresent() || index + 1 == parts.size()) {
-            then.accept(shown, error);
-          } else {
-            runFrom(index + 1, limit, then);
-          }
-        });
+    killer =
+        Optional.of(
+            part.run(
+                ids.get(),
+                limit,
+                ended -> {
+                  String shown = ended.shown();
+                  Optional<String> error = ended.error();
+                  history.endSuite(process, part.name(), shown, error);
+                  if (error.isPresent() || index + 1 == parts.size()) {
+                    then.accept(shown, error);
+                  } else {
+                    runFrom(index + 1, limit, then);
+                  }
+                }));
+  }
+
+  /**
+   * Kills a run on the host whose trial has ended, so that other copies need not wait for the
+   * removal of this one.
+   */
+  void abandon() {
+    if (usesHost() && killer.isPresent()) {
+      killer.get().run();
+      killer = Optional.empty();
+      turns.tell(new CopyEvent.EndsTurn());
+    }
   }
 
   boolean runsOn(String node) {
     return parts.stream().anyMatch(part -> part.runsOn(node));
-  }
-
-  /** Returns whether a run is under way, and does not wait for its turn. Any thread may ask. */
-  boolean isRunning() {
-    return isRunning;
   }
 
   boolean isIdle() {

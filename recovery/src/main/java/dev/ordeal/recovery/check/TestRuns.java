@@ -9,6 +9,7 @@ import dev.ordeal.recovery.CopyEvent;
 import dev.ordeal.recovery.Observation;
 import dev.ordeal.recovery.RunningCopy;
 import dev.ordeal.recovery.Urgency;
+import dev.ordeal.recovery.calls.CallNames;
 import dev.ordeal.recovery.calls.Resender;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.owntests.CommandHistory;
@@ -19,10 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Runs the set-up and the tests of one stack, and learns its {@link Baseline} from them. */
 final class TestRuns {
+  private static final long SECOND = 1_000_000_000L;
+
+  /** Docker first runs a health check after 30 seconds, unless the file says otherwise. */
+  private static final long LONGEST_WAIT_FOR_HEALTH_NANOS = 40 * SECOND;
+
   private final RunningCopy copy;
   private final Containers containers;
   private final TestSuite suite;
@@ -39,10 +46,10 @@ final class TestRuns {
 
   private Optional<Baseline> baseline = Optional.empty();
   private long lastRunNanos;
+  private BooleanSupplier isTrafficWriting = () -> false;
+  private volatile boolean runsAlone;
 
-  /**
-   * The time before the first fault that went to waiting for turns, and to checking the traffic.
-   */
+  /** The time before the first fault that went to waiting for turns. */
   private long waitedAtStartNanos;
 
   TestRuns(
@@ -91,16 +98,78 @@ final class TestRuns {
 
   /** Returns the time after which a run hangs. */
   Duration limit() {
-    return baseline.map(Baseline::runLimit).orElse(settings.get(CommandWorkload.LIMIT));
+    return baseline
+        .or(() -> coordinator.firstBaseline().filter(any -> setup.isEmpty()))
+        .map(Baseline::runLimit)
+        .orElse(settings.get(CommandWorkload.LIMIT));
   }
 
   /** Begins a run of the tests beside the check, without a look at the services. */
   void begin(Urgency urgency, Runnable beginning, Consumer<Observation> then) {
-    tests.run(limit(), urgency, beginning, then);
+    tests.run(
+        limit(),
+        urgency,
+        go -> {
+          beginning.run();
+          go.run();
+        },
+        then);
   }
 
   Observation run(Urgency urgency, Runnable beginning) {
-    return copy.await(then -> begin(urgency, beginning, then));
+    return runAlone(tests, urgency, beginning);
+  }
+
+  /** Sets what tells whether a write of Ordeal is under way, which a run then waits for. */
+  void waitFor(BooleanSupplier isWriting) {
+    isTrafficWriting = isWriting;
+  }
+
+  /** Returns whether a run is under way that the traffic is to leave alone. Any thread may ask. */
+  boolean runsAlone() {
+    return runsAlone;
+  }
+
+  private Observation runAlone(SuiteRunner runner, Urgency urgency, Runnable beginning) {
+    Consumer<Runnable> gate =
+        go -> {
+          runsAlone = true;
+          afterWrites(
+              copy.now() + SECOND / 2,
+              () -> {
+                beginning.run();
+                go.run();
+              });
+        };
+    Observation run = copy.await(then -> runner.run(limit(), urgency, gate, then));
+    runsAlone = false;
+    return run;
+  }
+
+  private void afterWrites(long untilNanos, Runnable then) {
+    if (copy.now() < untilNanos && isTrafficWriting.getAsBoolean()) {
+      copy.scheduler().schedule(copy.now() + SECOND / 50, () -> afterWrites(untilNanos, then));
+    } else {
+      then.run();
+    }
+  }
+
+  /** Kills a run that the end of the trial has interrupted. */
+  void abandon() {
+    setup.orElse(tests).abandon();
+  }
+
+  /**
+   * Waits while a service is starting by its health check. Tests would take the processor from it,
+   * and fail halfway.
+   */
+  void awaitHealth() {
+    long untilNanos = copy.now() + LONGEST_WAIT_FOR_HEALTH_NANOS;
+    while (copy.now() < untilNanos
+        && containers.unhealthy().stream().anyMatch(Containers.Unhealthy::isStarting)) {
+      coordinator.tell(new CopyEvent.Working("waiting for the health checks"));
+      copy.sleepUntil(copy.now() + SECOND / 2);
+    }
   }
 
   Observation run() {
@@ -136,12 +205,12 @@ final class TestRuns {
             OptionalInt::empty,
             coordinator);
     return copy.await(
-        then -> runner.run(settings.get(CommandWorkload.LIMIT), Urgency.HIGH, () -> {}, then));
+        then -> runner.run(settings.get(CommandWorkload.LIMIT), Urgency.HIGH, Runnable::run, then));
   }
 
-  /** Returns a new recorder, which knows no names and no answers. */
-  RunRecorder recorder() {
-    return new RunRecorder(copy, containers.taps(suite.ownService()), this, items);
+  /** Returns a new recorder, which knows no answers. */
+  RunRecorder recorder(CallNames names) {
+    return new RunRecorder(copy, containers.taps(suite.ownService()), this, items, names);
   }
 
   boolean needsSetup() {
@@ -154,8 +223,7 @@ final class TestRuns {
 
   /** Runs the set-up or the tests, and adds the services that are in trouble. */
   Observation observe(Urgency urgency, Runnable beginning) {
-    Observation run =
-        copy.await(then -> setup.orElse(tests).run(limit(), urgency, beginning, then));
+    Observation run = runAlone(setup.orElse(tests), urgency, beginning);
     Optional<String> interference = containers.interference(baseline.isEmpty());
     if (interference.isPresent()) {
       throw NoVerdict.ofUnusableTests(interference.get());
@@ -165,10 +233,9 @@ final class TestRuns {
     return run.with(exits.look());
   }
 
-  /** Hears the last run before the first fault, and how long the check of the traffic has taken. */
-  void ranBesideTraffic(Observation run, long checkNanos) {
+  /** Hears the last run before the first fault, which no tap has slowed. */
+  void ranAfterFlows(Observation run) {
     lastRunNanos = run.endedNanos() - run.beganNanos();
-    waitedAtStartNanos += checkNanos;
   }
 
   /** Returns the services that are down, or have crashed since the last run. */

@@ -1,14 +1,13 @@
 package dev.ordeal.recovery.check;
 
-import dev.ordeal.environments.EnvironmentException;
-import dev.ordeal.environments.Pods;
 import dev.ordeal.recovery.ControlRule;
 import dev.ordeal.recovery.Coordinator;
 import dev.ordeal.recovery.CopyEvent;
 import dev.ordeal.recovery.Observation;
 import dev.ordeal.recovery.RunningCopy;
 import dev.ordeal.recovery.TrafficNote;
-import dev.ordeal.recovery.Urgency;
+import dev.ordeal.recovery.calls.RecordedRun;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.recovery.traffic.CopyTraffic;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
@@ -22,13 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Makes the traffic of one copy of a stack from its tests, and makes it anew when its requests are
- * out of date. It also reads the earlier data again.
+ * Makes the traffic of one copy of a stack from its flows, and makes it anew when these are out of
+ * date. It also reads the earlier data again.
  */
 final class TrafficSource {
-  /** A new recording gives up after this many runs of the tests. */
-  private static final int MOST_RUNS = 6;
-
   /** Data that has not come back after this long is taken to be lost for good. */
   private static final long RETURN_NANOS = 60_000_000_000L;
 
@@ -44,26 +40,23 @@ final class TrafficSource {
   private final RunningCopy copy;
   private final TestRuns runs;
   private final Coordinator coordinator;
-  private Optional<TrafficRecorder> recorder = Optional.empty();
+  private final FlowSource flows;
   private Optional<CopyTraffic> traffic = Optional.empty();
   private long recordedNanos;
   private int runsAtRecording;
 
+  /** Whether the traffic has yet to begin. A copy that only breaks calls needs none. */
+  private boolean isDue;
+
   /** The result of tests that have failed without a fault since the traffic began. */
   private Optional<RecoveryResult> harm = Optional.empty();
 
-  TrafficSource(RunningCopy copy, TrafficMode mode, TestRuns runs, Coordinator coordinator) {
+  TrafficSource(RunningCopy copy, FlowSource flows, TestRuns runs, Coordinator coordinator) {
     this.copy = copy;
+    this.flows = flows;
     this.runs = runs;
     this.coordinator = coordinator;
-    if (mode.repeatsRequests()) {
-      recorder = Optional.of(new TrafficRecorder(runs.recorder()));
-    }
-  }
-
-  /** Returns what must hear of the runs of the tests, until the traffic has begun. */
-  Optional<TrafficRecorder> recorder() {
-    return recorder;
+    runs.waitFor(() -> sending().filter(CopyTraffic::isWriting).isPresent());
   }
 
   /** Returns the traffic, while it is sent. */
@@ -122,77 +115,73 @@ final class TrafficSource {
     }
   }
 
-  /** Begins the traffic of a fresh copy, and makes sure that the tests pass beside it. */
+  /** Gets the flows of a fresh copy. If they are new, the tests must pass after they were sent. */
   void start() {
-    if (!coordinator.wantsTraffic()) {
-      recorder.ifPresent(TrafficRecorder::finish);
-      recorder = Optional.empty();
-    }
-    long beganNanos = copy.now();
-    begin().ifPresent(run -> runs.ranBesideTraffic(run, copy.now() - beganNanos));
+    use(flows.begin()).ifPresent(runs::ranAfterFlows);
     if (harm.isPresent()) {
       throw new NoVerdict(harm.get());
     }
+    flows
+        .lessons()
+        .filter(any -> flows.areOwn())
+        .map(CopyEvent.Taught::new)
+        .ifPresent(coordinator::tell);
   }
 
-  /** Begins the traffic of the recorded runs, and returns a run beside it if there is any. */
-  private Optional<Observation> begin() {
-    Optional<String> obstacle = recorder.flatMap(this::make);
-    recorder = Optional.empty();
-    if (traffic.isEmpty()) {
-      obstacle.map(TrafficNote::ofTests).ifPresent(this::tell);
+  /** Learns the flows again, and begins their traffic. */
+  void renew() {
+    stop();
+    use(flows.learnAnew());
+  }
+
+  /**
+   * Hears why there are no flows, if so, and returns the run of the tests that has followed new
+   * ones.
+   */
+  private Optional<Observation> use(Optional<String> obstacle) {
+    flows.failedRun().ifPresent(this::failedBeside);
+    obstacle.map(TrafficNote::ofTests).ifPresent(this::tell);
+    isDue = flows.lessons().isPresent() && coordinator.wantsTraffic();
+    if (obstacle.isPresent()) {
+      flows.untap();
+    }
+    if (!isDue || !flows.areOwn()) {
       return Optional.empty();
     }
-    recordedNanos = copy.now();
-    runsAtRecording = runs.tests().runs();
-    CopyTraffic made = traffic.get();
-    boolean isSending = made.begin();
-    tell(isSending ? made.note() : UNREPEATABLE);
+    begin();
     Observation run = runs.run();
     if (!run.isGood()) {
       failedBeside(run);
-    } else if (isSending) {
+    } else if (sending().isPresent()) {
+      CopyTraffic made = traffic.orElseThrow();
       tell(made.confirm() ? made.note() : UNREPEATABLE);
     }
     return Optional.of(run);
   }
 
-  /** Makes the traffic, or says why there is none. */
-  private Optional<String> make(TrafficRecorder recording) {
-    Optional<TrafficRecorder.Runs> both = recording.finish();
-    if (both.isEmpty()) {
-      return recording.problem().map("Ordeal cannot see their requests: "::concat);
+  /** Begins the traffic, unless that is done or there is to be none. */
+  void begin() {
+    if (!isDue) {
+      return;
     }
-    try {
-      if (!runs.resender().open(both.get().later())) {
-        return Optional.of(
-            copy.containers() instanceof Pods
-                ? "Ordeal sees only requests through --port, and they send none of those in plain HTTP"
-                : "they send no request in plain HTTP to another container");
-      }
-    } catch (EnvironmentException e) {
-      return Optional.of("Ordeal cannot send their requests again: " + e.getMessage());
-    }
-    traffic =
-        Optional.of(
-            new CopyTraffic(both.get().earlier(), both.get().later(), runs.resender(), copy));
-    return Optional.empty();
+    isDue = false;
+    flows.untap();
+    Lessons lessons = flows.lessons().orElseThrow();
+    recordedNanos = copy.now();
+    runsAtRecording = runs.tests().runs();
+    CopyTraffic made =
+        new CopyTraffic(lessons.flows(), flows.users(), flows.client(), runs.resender(), copy);
+    traffic = Optional.of(made);
+    List<RecordedRun> two =
+        flows.areOwn() ? lessons.runs().subList(1, 3) : List.of(round(lessons), round(lessons));
+    tell(made.begin(two.get(0), two.get(1), runs::runsAlone) ? made.note() : UNREPEATABLE);
   }
 
-  /** Records the tests again, and begins the traffic of those runs. */
-  void renew() {
-    stop();
-    TrafficRecorder recording = new TrafficRecorder(runs.recorder());
-    recorder = Optional.of(recording);
-    for (int count = 1; count <= MOST_RUNS && !recording.isComplete(); count++) {
-      recording.prepare();
-      Observation run = runs.run(Urgency.USUAL, recording::runBegins);
-      recording.ran(run);
-      if (count == MOST_RUNS && !run.isGood()) {
-        failedBeside(run);
-      }
-    }
-    begin();
+  /** Writes data that is to outlast the faults. */
+  private RecordedRun round(Lessons lessons) {
+    FlowClient client = flows.client();
+    lessons.flows().forTraffic().forEach(flow -> flows.users().through(flow, client));
+    return client.run();
   }
 
   /**
@@ -219,6 +208,7 @@ final class TrafficSource {
   }
 
   void stop() {
+    isDue = false;
     traffic.ifPresent(CopyTraffic::stop);
     traffic = Optional.empty();
   }

@@ -2,8 +2,7 @@ package dev.ordeal.recovery.overlaps;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.ordeal.history.text.Json;
-import java.io.IOException;
+import dev.ordeal.recovery.calls.Answer;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +15,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Reads a body of JSON or of a form as values by their paths, such as {@code notes[].title}. */
-final class Fields {
+public final class Fields {
 
   /** Other keys may be values, such as ids, which differ between runs and must not be stored. */
   private static final Pattern PLAIN_KEY = Pattern.compile("[A-Za-z_$@\\[\\]-]{1,30}");
@@ -33,15 +32,13 @@ final class Fields {
    * are sorted, and the path of the array has its length.
    */
   static Optional<SortedMap<String, List<String>>> ofJson(String body) {
-    try {
-      JsonNode root = Json.checked(() -> Json.JSON.readTree(body.getBytes(ISO_8859_1)));
-      SortedMap<String, List<String>> all = new TreeMap<>();
-      add(all, "", root);
-      all.values().forEach(Collections::sort);
-      return Optional.of(all).filter(any -> root.isContainer());
-    } catch (IOException noJson) {
-      return Optional.empty();
-    }
+    return Answer.jsonOf(body)
+        .map(root -> {
+          SortedMap<String, List<String>> all = new TreeMap<>();
+          add(all, "", root);
+          all.values().forEach(Collections::sort);
+          return all;
+        });
   }
 
   private static void add(Map<String, List<String>> all, String path, JsonNode node) {
@@ -58,7 +55,7 @@ final class Fields {
   }
 
   /** Returns the values that a request has sent. */
-  static SortedMap<String, List<String>> ofRequest(String body) {
+  public static SortedMap<String, List<String>> ofRequest(String body) {
     return ofJson(body).orElseGet(() -> ofForm(body));
   }
 
@@ -73,12 +70,13 @@ final class Fields {
       FORM_FIELD
           .matcher(body)
           .results()
-          .forEach(field -> put(all, key(decoded(field.group(1))), decoded(field.group(2))));
+          .forEach(field -> put(all, key(unescaped(field.group(1))), unescaped(field.group(2))));
     }
     return all;
   }
 
-  private static String decoded(String text) {
+  /** Returns a value of a form or an address without its escapes. */
+  public static String unescaped(String text) {
     try {
       return URLDecoder.decode(text, ISO_8859_1);
     } catch (IllegalArgumentException noEscape) {

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Runs of the tests in which no requests have overlapped, and a copy was sent at the same place.
+ * Runs of a flow in which no requests have overlapped, and a copy was sent at the same place.
  *
  * @param place such as {@code after PUT /notes/*}
  */

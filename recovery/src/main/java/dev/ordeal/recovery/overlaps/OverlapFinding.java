@@ -29,7 +29,11 @@ public record OverlapFinding(Overlapped seen, Harm harm, List<Order> orders) {
               twins(seen.answers()) + "; one at a time, " + twins(orders.get(1).last())));
     }
     harm.words().ifPresent(words -> lines.add(new Line("then", words)));
-    seen.answers().failure().ifPresent(words -> lines.add(new Line("tests", words)));
+    seen.answers()
+        .failure()
+        .filter(any -> harm.words().isEmpty())
+        .ifPresent(words -> lines.add(new Line("unusual", words)));
+    lines.add(new Line("flow", seen.flow()));
     lines.addAll(logs);
     return new Diagnosis(title(), group(), lines, symptom(), List.of(history()));
   }

@@ -2,7 +2,7 @@ package dev.ordeal.recovery.overlaps;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.recovery.calls.RecordedRun;
-import dev.ordeal.recovery.calls.Resender;
+import dev.ordeal.runner.cells.TrafficMode;
 import dev.ordeal.runner.walk.Call;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The requests that each run of the tests sends, in their order.
+ * The requests of the tests that have a flow, in their order.
  *
  * @param remark says which of them can overlap no other, and why
  */
@@ -20,8 +20,9 @@ public record OverlapMap(List<Entry> entries, Optional<String> remark) {
    * A request.
    *
    * @param isDeletion whether it does nothing but delete, by its name or by its calls
-   * @param calls those that it always causes and that have a reply; none if it may get no copy
+   * @param calls those that it always causes and that have a reply
    * @param nanos how long it takes until the next request begins
+   * @param sequel the requests of its flow, from itself on
    */
   public record Entry(
       Call.Request name,
@@ -29,69 +30,70 @@ public record OverlapMap(List<Entry> entries, Optional<String> remark) {
       boolean isDeletion,
       OwnToken token,
       List<Call> calls,
-      long nanos) {}
+      long nanos,
+      List<Call.Request> sequel) {}
 
   /**
    * Keeps what two runs that have passed have in common.
    *
+   * @param sequels the requests of its flow from each request on, if it has a flow
    * @param runNanos the length of a run
    */
   public static OverlapMap of(
-      RecordedRun first, RecordedRun second, Resender sender, long runNanos) {
+      RecordedRun first,
+      RecordedRun second,
+      TrafficMode mode,
+      Map<Call.Request, List<Call.Request>> sequels,
+      long runNanos) {
     List<TestRequest> all = TestRequest.in(second);
     if (all.stream().allMatch(each -> each.last().answer().isEmpty())) {
       return none("the tests send none in plain HTTP to a service");
-    } else if (first.hasOverlaps() && second.hasOverlaps()) {
-      return none("the tests send several at once, so that their order differs between runs");
-    } else if (!sender.mode().repeatsRequests()) {
+    } else if (!mode.repeatsRequests()) {
       return none("Ordeal may send no request again");
     }
     Map<Call.Request, List<Call>> earlier = new HashMap<>();
     TestRequest.in(first)
         .forEach(each -> earlier.put(each.name(), first.answeredCalls(each.first())));
+    List<String> texts = all.stream().map(OwnToken::text).toList();
     List<Entry> entries = new ArrayList<>();
-    int forbidden = 0;
     for (int i = 0; i < all.size(); i++) {
       TestRequest request = all.get(i);
       List<Call> calls = second.answeredCalls(request.first());
       List<Call> writes = CallRole.writes(calls);
-      boolean isAllowed = sender.allows(request.first());
-      forbidden += isAllowed ? 0 : 1;
-      if (earlier.containsKey(request.name())) {
+      if (sequels.containsKey(request.name())) {
         entries.add(
             new Entry(
                 request.name(),
                 request.isRead(),
                 request.namesDeletion()
                     || (!writes.isEmpty() && writes.stream().allMatch(CallRole::deletes)),
-                OwnToken.of(request, all),
+                OwnToken.of(request, texts),
                 calls.stream()
-                    .filter(call ->
-                        isAllowed
-                            && request.last().isComplete()
-                            && earlier.get(request.name()).contains(call))
+                    .filter(earlier.getOrDefault(request.name(), calls)::contains)
                     .map(call -> call.at(Optional.of(request.name()), call.number()))
                     .toList(),
                 i + 1 < all.size()
                     ? all.get(i + 1).first().beganNanos() - request.first().beganNanos()
-                    : runNanos));
+                    : runNanos,
+                sequels.get(request.name())));
       }
     }
-    if (forbidden > 0) {
+    long unlearned =
+        all.stream().filter(each -> !each.isRead() && !sequels.containsKey(each.name())).count();
+    if (unlearned > 0) {
       return new OverlapMap(
           entries,
           Optional.of(
-              "Ordeal sends no copy of %s, since it may repeat only reads"
-                  .formatted(Phrases.count(forbidden, "request"))));
-    } else if (entries.stream().allMatch(each -> each.calls().isEmpty())) {
-      return none("none of them always causes a call to another service");
+              "Ordeal sends no copy of %s, since %s"
+                  .formatted(
+                      Phrases.count(unlearned, "request"),
+                      mode == TrafficMode.READS
+                          ? "it may repeat only reads"
+                          : "it has no flow for that")));
     }
-    return new OverlapMap(
-        entries,
-        Optional.of(
-                "only the first %s requests of the tests are overlapped"
-                    .formatted(TestRequest.MOST))
-            .filter(any -> all.size() == TestRequest.MOST));
+    return entries.stream().allMatch(each -> each.calls().isEmpty())
+        ? none("none of them always causes a call to another service")
+        : new OverlapMap(entries, Optional.empty());
   }
 
   private static OverlapMap none(String why) {
@@ -102,8 +104,8 @@ public record OverlapMap(List<Entry> entries, Optional<String> remark) {
     return entries.stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
-  /** Returns the names from one request on. */
+  /** Returns the requests of a flow from one of them on. */
   public List<Call.Request> from(Call.Request first) {
-    return entries.stream().map(Entry::name).dropWhile(name -> !name.equals(first)).toList();
+    return find(first).map(Entry::sequel).orElse(List.of());
   }
 }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Lists the ways in which the requests of the tests can overlap, the likeliest races first. */
 public final class OverlapOrder {
@@ -35,15 +36,19 @@ public final class OverlapOrder {
 
   private OverlapOrder() {}
 
-  /** Returns, for each call, the overlap with its own request and with each later write. */
+  /**
+   * Returns, for each call, the overlap with its own request and with each later write of its flow.
+   */
   public static List<Overlap> of(OverlapMap map) {
     OverlapOrder order = new OverlapOrder();
-    List<Entry> all = map.entries();
-    for (int i = 0; i < all.size(); i++) {
-      List<Entry> writes = all.stream().skip(i).filter(each -> !each.isRead()).toList();
+    Map<Call.Request, Entry> all =
+        map.entries().stream().collect(Collectors.toMap(Entry::name, each -> each));
+    for (Entry request : map.entries()) {
+      List<Entry> writes =
+          request.sequel().stream().map(all::get).filter(each -> !each.isRead()).toList();
       for (int later = 0; later < writes.size(); later++) {
         if (later <= MOST_WRITES || later == writes.size() - 1) {
-          order.add(all.get(i), writes.get(later));
+          order.add(request, writes.get(later));
         }
       }
     }

@@ -6,18 +6,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A run of the tests in which a copy has overlapped their requests.
+ * A run of a flow in which a copy has overlapped its requests.
  *
  * @param waiting the request that got no answer while the copy was held, so that Ordeal let the
  *     copy go on
  * @param sharesConnection whether another call has queued behind the held reply
+ * @param flow names its requests
  */
 public record Overlapped(
     WalkStep.Overlap step,
     RunAnswers answers,
     long heldNanos,
     Optional<Call.Request> waiting,
-    boolean sharesConnection) {
+    boolean sharesConnection,
+    String flow) {
   RunAnswers.Answered copy() {
     return answers.copy().orElseThrow();
   }

@@ -19,18 +19,18 @@ public enum OwnToken {
       Pattern.compile("(?i).*(?:[cx]srf|authenticity|verification).*");
   private static final Set<Integer> REFUSED_FORM = Set.of(400, 401, 403, 419);
 
-  static OwnToken of(TestRequest request, List<TestRequest> all) {
+  /** Looks at a request beside the {@link #text}s of all requests of its run. */
+  static OwnToken of(TestRequest request, List<String> all) {
     return FIELD
         .matcher(text(request))
         .results()
-        .filter(
-            field -> all.stream().filter(each -> text(each).contains(field.group(2))).count() == 1)
+        .filter(field -> all.stream().filter(each -> each.contains(field.group(2))).count() == 1)
         .map(field -> FORM_FIELD.matcher(field.group(1)).matches() ? OF_A_FORM : OTHER)
         .max(Comparator.naturalOrder())
         .orElse(NONE);
   }
 
-  private static String text(TestRequest request) {
+  static String text(TestRequest request) {
     return request.first().head() + request.first().body();
   }
 

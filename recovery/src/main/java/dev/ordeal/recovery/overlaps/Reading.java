@@ -101,7 +101,9 @@ public record Reading(
     if (json.filter(fields -> hasError(fields) || hasOtherCode(fields, usual)).isPresent()) {
       return new Reading(Result.REFUSAL, code, status + " with an error", new TreeMap<>());
     }
-    if (usual.filter(other -> other.status() < 400 && isUnlike(answer, other, texts)).isPresent()) {
+    if (usual
+        .filter(other -> other.status() < 400 && isUnlike(answer, other, texts.keySet()))
+        .isPresent()) {
       return new Reading(Result.REFUSAL, code, status + " unlike its success", new TreeMap<>());
     }
     SortedMap<String, List<String>> values = json.orElseGet(TreeMap::new);
@@ -116,6 +118,23 @@ public record Reading(
           (text, name) -> values.put(name, List.of(Integer.toString(count(text, answer.body())))));
     }
     return new Reading(Result.SUCCESS, code, status, values);
+  }
+
+  /**
+   * Returns whether an answer is a success or a refusal as another is, and has mostly the same
+   * form.
+   *
+   * @param values texts that differ from one user to the next
+   */
+  public static boolean isLike(Answer answer, Answer usual, Set<String> values) {
+    if (answer.status() != usual.status() || answer.status() >= 400) {
+      return answer.status() == usual.status();
+    }
+    Optional<SortedMap<String, List<String>>> json = Fields.ofJson(answer.body());
+    return json.filter(Reading::hasError).isPresent()
+            == Fields.ofJson(usual.body()).filter(Reading::hasError).isPresent()
+        && json.filter(fields -> hasOtherCode(fields, Optional.of(usual))).isEmpty()
+        && !isUnlike(answer, usual, values);
   }
 
   private static int count(String text, String body) {
@@ -148,16 +167,17 @@ public record Reading(
   /**
    * A form that is refused comes back, or leads elsewhere. Other refusals lack most of a success.
    */
-  private static boolean isUnlike(Answer answer, Answer usual, Map<String, String> texts) {
+  private static boolean isUnlike(Answer answer, Answer usual, Set<String> texts) {
     if (isRedirect(usual) || isRedirect(answer)) {
       return !isRedirect(usual)
           || !isRedirect(answer)
           || !route(answer, texts).equals(route(usual, texts));
     }
     Set<String> expected = shape(usual);
+    Set<String> got = shape(answer);
     return answer.status() == usual.status()
         && answer.isRead()
-        && 2 * expected.stream().filter(shape(answer)::contains).count() < expected.size();
+        && 2 * expected.stream().filter(got::contains).count() < expected.size();
   }
 
   private static boolean isRedirect(Answer answer) {
@@ -169,9 +189,9 @@ public record Reading(
   }
 
   /** Returns the parts of a redirect, without those that look like values. */
-  private static List<String> route(Answer answer, Map<String, String> texts) {
+  private static List<String> route(Answer answer, Set<String> texts) {
     return Stream.of(answer.location().replaceAll("=[^&]*+", "").split("[/?&#]", -1))
-        .map(part -> part.matches("[a-zA-Z_.-]{0,15}") && !texts.containsKey(part) ? part : "*")
+        .map(part -> part.matches("[a-zA-Z_.-]{0,15}") && !texts.contains(part) ? part : "*")
         .toList();
   }
 

@@ -12,11 +12,11 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * What one run of the tests has got.
+ * What one run of a flow has got.
  *
- * @param tests the requests of the tests that have been answered, in their order
+ * @param tests its requests that have been answered, in their order
  * @param copy the copy of one of them, if that has been sent
- * @param failure says why the tests have failed
+ * @param failure describes its first answer of another kind than usual
  */
 public record RunAnswers(List<Answered> tests, Optional<Answered> copy, Optional<String> failure) {
   /** A request with its answer, and the calls that it has caused. */
@@ -29,10 +29,13 @@ public record RunAnswers(List<Answered> tests, Optional<Answered> copy, Optional
   /** A request of the tests, and the exchange of its copy. */
   public record SentCopy(TestRequest original, Exchange exchange) {}
 
-  /** Reads a run that has ended, beside the requests of a run that has passed. */
+  /** Reads the requests of a run that has ended, beside those of a run that has passed. */
   public static RunAnswers of(
-      RecordedRun run, Optional<SentCopy> copy, Optional<String> failure, List<TestRequest> usual) {
-    List<TestRequest> requests = TestRequest.in(run);
+      RecordedRun run,
+      List<TestRequest> requests,
+      Optional<SentCopy> copy,
+      Optional<String> failure,
+      List<TestRequest> usual) {
     Map<String, String> texts = Reading.textsOf(requests);
     Map<Call.Request, Answer> ofWrites = new HashMap<>();
     usual.stream()

@@ -21,9 +21,6 @@ import java.util.regex.Pattern;
  * @param last the exchange that has its answer
  */
 public record TestRequest(Call.Request name, boolean isRead, Exchange first, Exchange last) {
-  /** Each request before an overlap waits for Ordeal, which would slow a longer run too much. */
-  static final int MOST = 200;
-
   private static final Pattern RPC =
       Pattern.compile("\"method\"\\s*+:\\s*+\"([A-Za-z_./]{1,40})\"");
   private static final Pattern GRAPHQL =
@@ -36,7 +33,7 @@ public record TestRequest(Call.Request name, boolean isRead, Exchange first, Exc
       Pattern.compile(
           "(?i)DELETE .*|.*(?:delete|remove|destroy|revoke|(?:log|sign)[_-]?o(?:ut|ff)).*");
 
-  /** Returns the requests of a run so far, up to {@link #MOST}. */
+  /** Returns the requests of a run so far. */
   public static List<TestRequest> in(RecordedRun run) {
     List<TestRequest> all = new ArrayList<>();
     Map<String, Integer> counts = new HashMap<>();
@@ -45,8 +42,6 @@ public record TestRequest(Call.Request name, boolean isRead, Exchange first, Exc
         TestRequest before = all.remove(all.size() - 1);
         all.add(new TestRequest(before.name, before.isRead, before.first, each));
         continue;
-      } else if (all.size() == MOST) {
-        break;
       }
       String body = each.body();
       Optional<MatchResult> graphql = GRAPHQL.matcher(body).results().findFirst();
@@ -72,15 +67,16 @@ public record TestRequest(Call.Request name, boolean isRead, Exchange first, Exc
   }
 
   private boolean isRepeatedBy(Exchange next) {
-    return isRead && firstLine(last).equals(firstLine(next)) && last.body().equals(next.body());
+    return isRead && isSameAs(next);
   }
 
-  private static String firstLine(Exchange request) {
-    return request.head().lines().findFirst().orElse("");
+  /** Returns whether another request has the same first line and body. */
+  public boolean isSameAs(Exchange other) {
+    return last.line().equals(other.line()) && last.body().equals(other.body());
   }
 
   /** Returns whether its name says that it deletes something, which may well succeed twice. */
-  boolean namesDeletion() {
+  public boolean namesDeletion() {
     return DELETES.matcher(name.name()).matches();
   }
 }

@@ -210,9 +210,8 @@ final class CallQueue {
             .filter(each -> each.hasBegun() && !each.isSettledAs(Outcome::isPass))
             .filter(each ->
                 each.report(Kind.SHARED)
-                    .map(Report::result)
-                    .filter(CallQueue::takesLong)
-                    .isPresent())
+                    .map(look -> takesLong(look.result()))
+                    .orElse(each.isSuspected()))
             .map(each -> each.fault().target())
             .collect(Collectors.toSet());
     return questions.stream()

@@ -1,6 +1,7 @@
 package dev.ordeal.recovery.table;
 
 import dev.ordeal.recovery.Baseline;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.runner.walk.WalkStep;
@@ -15,13 +16,15 @@ public sealed interface Command {
    * @param faults all faults that it may get
    * @param firstStart the job that must start it, which is then its only one
    * @param first how the first copy has started
+   * @param lessons what the first copy has learned
    */
   record Launch(
       Copy copy,
       Setup setup,
       List<WalkStep> faults,
       Optional<Job.Trial> firstStart,
-      Optional<Baseline> first)
+      Optional<Baseline> first,
+      Optional<Lessons> lessons)
       implements Command {}
 
   /** A command for a copy that has been launched. */
@@ -29,7 +32,8 @@ public sealed interface Command {
     Copy copy();
   }
 
-  record Run(Copy copy, Job job) implements ToCopy {}
+  /** Do a job. Flows alone may judge it if the tests run on this copy later. */
+  record Run(Copy copy, Job job, boolean runsTestsLater) implements ToCopy {}
 
   record GrantTurn(Copy copy) implements ToCopy {}
 

@@ -28,6 +28,14 @@ public final class Copy {
   boolean hasRunTests;
   boolean awaitsJob;
   boolean isToldToEnd;
+
+  /** Whether its job may pass by flows alone, and join its batch. */
+  boolean runsTestsLater;
+
+  /** How long after its launch the first run began that has passed. */
+  long readyNanos;
+
+  final Batch batch = new Batch();
   String activity = "starting the stack";
   Optional<String> knownStuck = Optional.empty();
 

@@ -7,6 +7,7 @@ import dev.ordeal.recovery.CopyEvent;
 import dev.ordeal.recovery.Patience;
 import dev.ordeal.recovery.RunningCopy;
 import dev.ordeal.recovery.Urgency;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import dev.ordeal.runner.walk.WalkStep;
@@ -35,6 +36,8 @@ public final class CopyWork implements Coordinator {
   private Optional<Job> job = Optional.empty();
   private List<RecoveryResult> results = new ArrayList<>();
   private boolean tookEffect;
+  private boolean runsTestsLater;
+  private boolean awaitsTests;
   private boolean hasStarted;
   private boolean hasRunTests;
   private volatile boolean isUnfit;
@@ -64,7 +67,10 @@ public final class CopyWork implements Coordinator {
 
   private void carryOut(Command.ToCopy command) {
     switch (command) {
-      case Command.Run run -> begin(run.job());
+      case Command.Run run -> {
+        runsTestsLater = run.runsTestsLater();
+        begin(run.job());
+      }
       case Command.GrantTurn _ -> turn.run();
       case Command.Hint hint -> knownStuck = hint.stuck();
       default -> endEarly.run();
@@ -112,11 +118,13 @@ public final class CopyWork implements Coordinator {
   private void report(Optional<TrialResult> run) {
     if (job.isPresent() && !results.isEmpty()) {
       events.accept(
-          new Event.Finished(launch.copy(), new Report(job.get(), results, tookEffect, run)));
+          new Event.Finished(
+              launch.copy(), new Report(job.get(), results, tookEffect, run), awaitsTests));
     }
     job = Optional.empty();
     results = new ArrayList<>();
     tookEffect = false;
+    awaitsTests = false;
   }
 
   /** Returns the result of the present job's last check, or of a start that has failed. */
@@ -149,6 +157,7 @@ public final class CopyWork implements Coordinator {
       isUnfit = decided.result().outcome().isUnfit();
       return;
     }
+    awaitsTests |= event instanceof CopyEvent.AwaitsTests;
     hasStarted |= event instanceof CopyEvent.Started;
     hasRunTests |= event instanceof CopyEvent.Observed;
     if (event instanceof CopyEvent.Learned
@@ -168,6 +177,16 @@ public final class CopyWork implements Coordinator {
   @Override
   public boolean sparesTests() {
     return job.orElse(null) instanceof Job.Trial trial && trial.sparesTests();
+  }
+
+  @Override
+  public boolean runsTestsLater() {
+    return runsTestsLater;
+  }
+
+  @Override
+  public Optional<Lessons> lessons() {
+    return launch.lessons();
   }
 
   @Override

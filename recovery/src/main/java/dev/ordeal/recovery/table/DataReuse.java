@@ -46,10 +46,10 @@ final class DataReuse {
   }
 
   /** Hears that the first copy of a table has started, in this time since its launch. */
-  void started(RealStack stack, Baseline baseline, long nanos) {
+  void started(Setup setup, Baseline baseline, long nanos) {
     // The items of the first copy would count as doubled in all others.
-    boolean hasItems = stack.suite().flatMap(TestSuite::items).isPresent();
-    if (state == State.UNDECIDED && nanos >= LONG_START_NANOS && !hasItems) {
+    boolean hasItems = setup.stack().suite().flatMap(TestSuite::items).isPresent();
+    if (state == State.UNDECIDED && nanos >= LONG_START_NANOS && !hasItems && !setup.isAlone()) {
       state = State.TAKING;
       fresh = Optional.of(baseline);
       freshNanos = nanos;

@@ -1,6 +1,8 @@
 package dev.ordeal.recovery.table;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.recovery.Patience;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.recovery.table.Job.Kind;
 import dev.ordeal.runner.cells.ServiceFault;
 import dev.ordeal.runner.walk.WalkStep;
@@ -66,6 +68,9 @@ final class Dispatcher {
   /** How many starts take a fifth of the processor's time so far. */
   private long cheapStarts;
 
+  private long nowNanos;
+  private long runNanos;
+  private boolean sparesRuns;
   private boolean hadSeveral;
   private boolean hasAnyStarted;
   private boolean hasBegunFault;
@@ -103,7 +108,14 @@ final class Dispatcher {
 
   /** Hears how long the search has run, and how long a start keeps a core busy. */
   void setTimes(long elapsedNanos, long startNanos) {
+    nowNanos = elapsedNanos;
     cheapStarts = elapsedNanos * mostStarting / 5 / Math.max(1, startNanos);
+  }
+
+  /** Hears how long the tests take, and whether flows take their place. */
+  void use(Lessons lessons) {
+    runNanos = lessons.runNanos();
+    sparesRuns = lessons.sparesRuns();
   }
 
   private boolean mayBeginFirstStart() {
@@ -193,8 +205,14 @@ final class Dispatcher {
             || (planner.waitingForCopy().findAny().isEmpty() && !needsBreaker()));
   }
 
+  /** A copy that waits for a lost write leaves the further calls to another. */
   private boolean needsBreaker() {
-    return breaker.filter(each -> each.state() != Copy.State.ENDING).isEmpty()
+    return breaker
+            .filter(each -> each.state() != Copy.State.ENDING)
+            .filter(each ->
+                !sparesRuns
+                    || each.trial().filter(trial -> trial.question().isSuspected()).isEmpty())
+            .isEmpty()
         && calls.nextLook().isPresent();
   }
 
@@ -308,6 +326,7 @@ final class Dispatcher {
   void removed(Copy copy) {
     copy.end();
     copies.remove(copy);
+    planner.narrowDown(copy.batch.take(), Optional.empty());
   }
 
   /** Gives a copy its next job. Without one, the copy ends unless it is to wait for a later one. */
@@ -317,18 +336,30 @@ final class Dispatcher {
       return Optional.empty();
     }
     hasAnyStarted = true;
-    if (copy.state() == Copy.State.STARTING && !isControl(copy) && hadSeveral) {
+    if (copy.state() == Copy.State.STARTING && !isControl(copy) && hadSeveral && !sparesRuns) {
       controls().wantRun(); // Its set-up may have changed what the tests keep on the host.
     }
     copy.begin(Optional.empty());
+    copy.runsTestsLater = isControl(copy) && copy.isFresh();
     if (isControl(copy) && (copy.isFresh() || (hadSeveral && controls().needsRun()))) {
       controls().setRunning(true);
       copy.begin(Optional.of(copy.isFresh() ? new Job.Control(firstControl) : new Job.OneRun()));
     } else if (!isControl(copy) || !isSeveral() || isComplete()) {
       controlCopy = controlCopy.filter(each -> !each.equals(copy));
-      choose(copy).ifPresentOrElse(job -> begin(copy, job), copy::end);
+      chooseOrRunTests(copy).ifPresentOrElse(job -> begin(copy, job), copy::end);
     }
     return copy.job();
+  }
+
+  /** The tests also run before a copy ends, and before a job after which it cannot go on. */
+  private Optional<Job> chooseOrRunTests(Copy copy) {
+    Optional<Job> next = copy.batch.isDue(nowNanos, runNanos) ? Optional.empty() : choose(copy);
+    boolean endsBatch =
+        next.stream()
+            .allMatch(job ->
+                job instanceof Job.StopAll
+                    || (job instanceof Job.Trial trial && trial.question().isAction()));
+    return endsBatch && !copy.batch.isEmpty() ? Optional.of(new Job.RunTests()) : next;
   }
 
   private Optional<Job> choose(Copy copy) {
@@ -406,6 +437,7 @@ final class Dispatcher {
   private void begin(Copy copy, Job job) {
     if (job instanceof Job.Trial trial) {
       hasBegunFault = true;
+      copy.runsTestsLater = trial.question().mayJoinBatch();
       planner.begin(
           trial, trial.isOfCalls() ? earlierCalls(copy, trial.question()) : copy.served());
     } else if (job instanceof Job.LearnStart start) {
@@ -430,9 +462,14 @@ final class Dispatcher {
     return all.subList(Math.max(0, all.size() - MOST_EARLIER_CALLS), all.size());
   }
 
-  /** Hears how a copy's job has ended, unless it has shown that the tests can judge nothing. */
-  void learn(Copy copy, Report report) {
+  /**
+   * Hears how a copy's job has ended, unless it has shown that the tests can judge nothing.
+   *
+   * @param awaitsTests whether only flows have judged it
+   */
+  void learn(Copy copy, Report report, boolean awaitsTests) {
     copy.finishJob();
+    boolean joinsBatch = awaitsTests && report.isPass();
     // A first look may leave its copy fit for more, although it has seen a failure.
     if (report.run().isPresent()
         || report.job() instanceof Job.StopAll
@@ -443,7 +480,9 @@ final class Dispatcher {
     }
     if (isControl(copy)) {
       controls().setRunning(false);
-    } else if (!report.job().isOfCalls()) {
+    } else if (!report.job().isOfCalls()
+        && !joinsBatch
+        && !(report.job() instanceof Job.RunTests)) {
       controls().wantRun();
     }
     if (report.job() instanceof Job.LearnCalls && !report.isPass()) {
@@ -454,12 +493,39 @@ final class Dispatcher {
     } else if (report.job() instanceof Job.Trial trial && trial.isOfCalls() && !trial.isOverlap()) {
       calls.learn(trial, report);
     }
-    planner.learn(report);
+    if (joinsBatch) {
+      copy.batch.add(report, nowNanos);
+    } else if (report.job() instanceof Job.RunTests) {
+      judge(copy.batch.take(), report);
+    } else {
+      planner.learn(report);
+    }
     planner.settle(isSeveral());
     copies.stream()
         .filter(each ->
             each.trial().filter(trial -> !trial.question().isOpen()).isPresent()
                 || (each.state() == Copy.State.STARTING && isComplete()))
         .forEach(Copy::end);
+  }
+
+  private void judge(List<Report> batch, Report tests) {
+    if (tests.isPass()) {
+      batch.forEach(planner::learn);
+      return;
+    }
+    output.accept(
+        new Command.Note(
+            "the tests failed after %s that the flows had passed, so Ordeal repeats these with more runs of the tests"
+                .formatted(Phrases.count(batch.size(), "fault"))));
+    planner.narrowDown(
+        batch,
+        Optional.of(
+            "the tests failed after a batch of %s with this one."
+                .formatted(Phrases.count(batch.size(), "fault"))));
+    if (tests.isUnsteady()) {
+      controls().wantSteadyRuns();
+    } else {
+      controls().wantRun();
+    }
   }
 }

@@ -28,7 +28,8 @@ public sealed interface Event {
   /** The tests pass on a copy, and it has nothing to do. */
   record WantsJob(Copy copy) implements Event {}
 
-  record Finished(Copy copy, Report report) implements Event {}
+  /** A job has ended. If it awaits the tests, only flows have judged it. */
+  record Finished(Copy copy, Report report, boolean awaitsTests) implements Event {}
 
   /** The tests have never passed on a copy. */
   record FailedToStart(Copy copy, RecoveryResult why) implements Event {}

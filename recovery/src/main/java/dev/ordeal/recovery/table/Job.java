@@ -86,6 +86,19 @@ public sealed interface Job {
     }
   }
 
+  /** Runs the tests on a copy that has a {@link Batch}. */
+  record RunTests() implements Job {
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(new WalkStep.WatchSuite(1, 0, 0));
+    }
+
+    @Override
+    public Patience patience() {
+      return Patience.BRIEF;
+    }
+  }
+
   /** Stops the stack for good. The tests must then fail. */
   record StopAll() implements Job {
     @Override

@@ -189,7 +189,10 @@ final class OverlapQueue {
    * copy can meet a later write only if it is sent just before it.
    */
   private void sendLater(Overlap step, Call.Request waited) {
-    List<Call.Request> later = map.orElseThrow().from(waited);
+    List<Call.Request> later =
+        map.orElseThrow().from(step.request()).stream()
+            .dropWhile(name -> !name.equals(waited))
+            .toList();
     if (later.indexOf(step.until()) > 0) {
       waiting.add(0, step);
     }

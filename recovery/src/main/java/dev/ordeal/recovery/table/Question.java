@@ -110,6 +110,7 @@ public final class Question {
   private Optional<Diagnosis> likelyDiagnosis = Optional.empty();
   private boolean isShown;
   private int missedRepeats;
+  private int largestBatch = Integer.MAX_VALUE;
   private Optional<Answer> answer = Optional.empty();
 
   Question(Fault fault) {
@@ -236,6 +237,30 @@ public final class Question {
     isShown = false;
     missedRepeats = 0;
     answer = Optional.empty();
+  }
+
+  /** Returns how many passes, with its own, one run of the tests may judge together. */
+  int largestBatch() {
+    return largestBatch;
+  }
+
+  /**
+   * Returns whether its next trial may join a batch. A repeat may not, nor a trial that ends its
+   * copy.
+   */
+  boolean mayJoinBatch() {
+    return !hasBegun() && largestBatch > 1 && !isAction() && !isFirstStart();
+  }
+
+  /**
+   * Forgets a pass that the tests have not upheld, so that it is tried again in a smaller batch.
+   *
+   * @param suspicion says how they failed, unless they never ran
+   */
+  void retryWithin(int batch, Optional<String> suspicion) {
+    evidence = evidence.or(() -> suspicion);
+    forget();
+    largestBatch = batch;
   }
 
   /** Returns why it was suspected before its trials were forgotten. */

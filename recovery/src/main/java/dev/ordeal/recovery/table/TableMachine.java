@@ -5,6 +5,7 @@ import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.CopyEvent;
 import dev.ordeal.recovery.Observation;
 import dev.ordeal.recovery.Urgency;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
 import dev.ordeal.runner.cells.RecoveryResult.Outcome;
@@ -50,6 +51,7 @@ public final class TableMachine {
     Beginning(Optional<String> proof, WalkStep.WatchSuite firstControl) {
       this.proof = proof;
       dispatcher = new Dispatcher(planner, calls, overlaps, firstControl, TableMachine.this::give);
+      lessons.ifPresent(dispatcher::use);
     }
   }
 
@@ -72,6 +74,7 @@ public final class TableMachine {
   private final long startNanos;
   private final List<Command> commands = new ArrayList<>();
   private Setup setup;
+  private Optional<Lessons> lessons = Optional.empty();
   private Beginning present;
   private long now;
   private long runNanos;
@@ -151,7 +154,7 @@ public final class TableMachine {
     } else if (event instanceof Event.WantsJob wants) {
       wants.copy().awaitsJob = true;
     } else if (event instanceof Event.Finished finished) {
-      finished(finished.copy(), finished.report());
+      finished(finished.copy(), finished.report(), finished.awaitsTests());
     } else if (event instanceof Event.FailedToStart failed) {
       failedToStart(failed.copy(), failed.why());
     } else if (event instanceof Event.Removed removed) {
@@ -189,6 +192,10 @@ public final class TableMachine {
       present.turns.release(copy, now);
     } else if (news instanceof CopyEvent.Working working) {
       copy.activity = working.activity();
+    } else if (news instanceof CopyEvent.Taught taught && lessons.isEmpty()) {
+      lessons = Optional.of(taught.lessons());
+      dispatcher().use(taught.lessons());
+      results.taught(taught.lessons().flows());
     } else if (news instanceof CopyEvent.Sends sends) {
       results.sends(sends.traffic());
     } else if (news instanceof CopyEvent.Learned learned
@@ -227,7 +234,7 @@ public final class TableMachine {
       if (job.isPresent()) {
         copy.awaitsJob = false;
         copy.sinceNanos = now;
-        give(new Command.Run(copy, job.get()));
+        give(new Command.Run(copy, job.get(), copy.runsTestsLater));
       }
     }
     for (Optional<Copy> next = addCopy(); next.isPresent(); next = addCopy()) {
@@ -238,7 +245,8 @@ public final class TableMachine {
               setup,
               results.faults(),
               next.get().trial(),
-              data.freshBaseline().or(() -> present.baseline)));
+              data.freshBaseline().or(() -> present.baseline),
+              lessons));
     }
     dispatcher().copies().forEach(this::keepInformed);
     if (dispatcher().isOver()) {
@@ -283,6 +291,7 @@ public final class TableMachine {
       give(new Command.Finish());
       return;
     }
+    lessons = lessons.filter(any -> unfit.isEmpty());
     setup = remedy.get().setup();
     // Tests that pass while their stack is down may have reached another copy all along.
     planner.beginAgain(
@@ -308,10 +317,9 @@ public final class TableMachine {
       return same.filter(any -> present.hasGivenData);
     }
     Unfit why = present.unfit.get();
-    boolean hadKeptData = data.giveUp();
-    if (hadKeptData
-        && !dispatcher().hasBegunFault()
-        && why.result().otherCause() != OtherCause.TRAFFIC) {
+    if (why.result().otherCause() != OtherCause.TRAFFIC
+        && data.giveUp()
+        && !dispatcher().hasBegunFault()) {
       return same;
     }
     return remedies.find(
@@ -332,7 +340,7 @@ public final class TableMachine {
       planner.controls().started(own);
       results.started(own, setup);
       if (present.proof.isEmpty()) {
-        data.started(setup.stack(), own, present.lastLaunchNanos);
+        data.started(setup, own, copy.readyNanos);
         measure();
       }
     }
@@ -386,6 +394,10 @@ public final class TableMachine {
             ? copy.sinceNanos + run.waitedNanos()
             : now - run.endedNanos() + run.beganNanos();
     copy.hasRunTests = true;
+    if (!run.isGood() || copy.readyNanos == 0) {
+      copy.readyNanos =
+          run.isGood() ? now - (run.endedNanos() - run.beganNanos()) - copy.launchNanos : 0;
+    }
     long failingNanos = run.isGood() ? 0 : now - copy.sinceNanos;
     if (copy.hasKeptData && data.isOverdue(failingNanos)) {
       failedToStart(copy, RecoveryResult.of(Outcome.UNUSABLE_TESTS, run.problem() + "."));
@@ -436,11 +448,14 @@ public final class TableMachine {
     dispatcher().stop();
   }
 
-  private void finished(Copy copy, Report report) {
+  private void finished(Copy copy, Report report, boolean awaitsTests) {
     if (copy.job().isEmpty()) {
       return; // It was ended early.
     }
-    if (report.outcome().isUnfit() && !copy.isOfFirstStart()) {
+    // The faults of a batch may be why the tests fail after it.
+    boolean blamesBatch =
+        report.job() instanceof Job.RunTests && report.result().otherCause() != OtherCause.TRAFFIC;
+    if (report.outcome().isUnfit() && !copy.isOfFirstStart() && !blamesBatch) {
       endUnfit(new Unfit(report.result(), /* hasStarted= */ true, dispatcher().hadSeveral()));
       return;
     }
@@ -449,8 +464,10 @@ public final class TableMachine {
       present.proof = Optional.empty();
       measure();
     }
-    dispatcher().learn(copy, report);
-    if (report.job() instanceof Job.Trial || report.job().isOfCalls()) {
+    dispatcher().learn(copy, report, awaitsTests);
+    if (report.job() instanceof Job.Trial
+        || report.job() instanceof Job.RunTests
+        || report.job().isOfCalls()) {
       give(new Command.Save());
     }
   }

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * nothing of copies, and serves the simulator too.
  */
 final class TablePlanner {
+  /** Each batch after which the tests fail costs a copy, so the next is this many times smaller. */
+  private static final int SMALLER_BATCH = 8;
+
   private final Duration limit;
   private final Consumer<Command> output;
 
@@ -77,6 +80,16 @@ final class TablePlanner {
     all()
         .filter(each -> !each.isConfirmed() && !(keepsPasses && each.isSettledAs(Outcome::isPass)))
         .forEach(Question::forget);
+    questions.removeIf(each -> each.isCall() && !each.hasBegun());
+  }
+
+  /**
+   * Has the questions of a batch tried again, in smaller ones, until the tests judge each alone.
+   */
+  void narrowDown(List<Report> batch, Optional<String> suspicion) {
+    for (Report pass : batch) {
+      Batch.questionOf(pass).retryWithin(batch.size() / SMALLER_BATCH, suspicion);
+    }
     questions.removeIf(each -> each.isCall() && !each.hasBegun());
   }
 

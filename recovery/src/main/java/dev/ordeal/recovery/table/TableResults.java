@@ -5,6 +5,7 @@ import dev.ordeal.environments.RealStack;
 import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.EgressNotes;
 import dev.ordeal.recovery.TrafficNote;
+import dev.ordeal.recovery.flows.Flows;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.OverlapRow;
 import dev.ordeal.report.search.RecoveryCell;
@@ -44,6 +45,7 @@ public final class TableResults {
   private final List<TrafficNote> traffic = new ArrayList<>();
 
   private final Set<String> trafficNotes = new HashSet<>();
+  private List<String> flowNotes = List.of();
   private Duration guessOfLook = Duration.ZERO;
   private Optional<TrafficNote> saidTraffic = Optional.empty();
   private RecoveryTrials trials = new RecoveryTrials(List.of(), List.of(), List.of());
@@ -132,6 +134,14 @@ public final class TableResults {
       noteOfTraffic(begun.words());
     }
     traffic.add(begun);
+  }
+
+  /** Says how many requests have flows. Only the page lists the others. */
+  void taught(Flows flows) {
+    notes.removeAll(flowNotes);
+    flowNotes = Stream.concat(Stream.of(flows.words()), flows.reasons().stream()).toList();
+    note(flows.words());
+    notes.addAll(flowNotes);
   }
 
   public boolean hasRequests() {

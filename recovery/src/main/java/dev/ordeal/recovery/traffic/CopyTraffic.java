@@ -7,6 +7,12 @@ import dev.ordeal.recovery.TrafficNote;
 import dev.ordeal.recovery.calls.Exchange;
 import dev.ordeal.recovery.calls.RecordedRun;
 import dev.ordeal.recovery.calls.Resender;
+import dev.ordeal.recovery.flows.Client;
+import dev.ordeal.recovery.flows.Flow;
+import dev.ordeal.recovery.flows.FlowRun;
+import dev.ordeal.recovery.flows.Flows;
+import dev.ordeal.recovery.flows.Step;
+import dev.ordeal.recovery.flows.Users;
 import dev.ordeal.report.search.UserImpact;
 import dev.ordeal.runner.cells.TrafficMode;
 import dev.ordeal.runner.walk.Call;
@@ -19,10 +25,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The traffic of one copy of a stack, made of two recorded runs of its tests. Its methods are
- * called in the trial's loop.
+ * The traffic of one copy of a stack, made of the flows that it has learned. Its methods are called
+ * in the trial's loop.
  */
 public final class CopyTraffic {
   /** A request that was under way at a graceful stop, with an error if it was dropped. */
@@ -35,20 +43,24 @@ public final class CopyTraffic {
    */
   public record Seen(Outcomes outcomes, boolean isAnyStale) {}
 
-  private final List<RepeatedRequest> candidates;
+  private final Flows flows;
+  private final Users users;
+  private final Client client;
   private final Resender sender;
   private final RunningCopy copy;
-  private final TrafficCheck check = new TrafficCheck(this::send, this::await);
-  private List<EarlierRead> reads;
+  private final TrafficCheck check;
+  private List<EarlierRead> reads = List.of();
   private Optional<RequestStream> stream = Optional.empty();
   private boolean isStopped;
 
   /** Prepares it without sending anything. */
-  public CopyTraffic(RecordedRun earlier, RecordedRun later, Resender sender, RunningCopy copy) {
+  public CopyTraffic(Flows flows, Users users, Client client, Resender sender, RunningCopy copy) {
+    this.flows = flows;
+    this.users = users;
+    this.client = client;
     this.sender = sender;
     this.copy = copy;
-    candidates = RepeatedRequest.of(earlier, later, sender::allows);
-    reads = EarlierRead.of(earlier, later);
+    check = new TrafficCheck(users, client, this::send, this::await);
   }
 
   private SentRequest send(Exchange request) {
@@ -60,15 +72,28 @@ public final class CopyTraffic {
     return copy.await(then -> sent.reply().thenAcceptAsync(then, copy.scheduler()::execute));
   }
 
-  /** Finds what can be repeated and how often, begins to send that, and returns if it sends. */
-  public boolean begin() {
+  /**
+   * Finds which flows can be sent and how often, begins to send them, and returns whether it sends.
+   *
+   * @param earlier a run whose data must outlast the faults
+   * @param later another run of the same requests
+   */
+  public boolean begin(RecordedRun earlier, RecordedRun later, BooleanSupplier areTestsRunning) {
+    reads = EarlierRead.of(earlier, later);
     keepReadsThatHold();
     stream =
         check
-            .measure(candidates)
+            .measure(flows)
             .filter(any -> !isStopped)
-            .map(load -> new RequestStream(load, this::send, copy.trafficClock()));
+            .map(load ->
+                new RequestStream(load, users, this::send, copy.trafficClock(), areTestsRunning));
+    keepReadsThatHold();
     return stream.isPresent();
+  }
+
+  /** Returns the flows that it sends. */
+  public List<Flow> flows() {
+    return stream.map(each -> each.load().flows()).orElse(List.of());
   }
 
   private void keepReadsThatHold() {
@@ -76,17 +101,19 @@ public final class CopyTraffic {
   }
 
   /**
-   * Hears that the tests have passed beside it, and returns whether it still sends. That run may
-   * have deleted data or ended a login, so it tries all requests again. If any of the others has
-   * failed meanwhile, it lowers the load.
+   * Hears that the tests have passed since it began, and returns whether it still sends. That run
+   * may have deleted data or ended a login, so it tries all requests again. If any of the others
+   * has failed meanwhile, it lowers the load.
    */
   public boolean confirm() {
     RequestStream running = stream.orElseThrow();
     keepReadsThatHold();
-    List<RepeatedRequest> kept = check.usual(running.load().requests());
+    List<Flow> kept = check.usual(running.load().flows());
+    Set<Integer> steps =
+        running.load().with(kept).steps().map(Step::number).collect(Collectors.toSet());
     boolean isTooMuch =
         running.takeSamples().stream()
-            .anyMatch(each -> kept.contains(each.request()) && each.outcome().isError());
+            .anyMatch(each -> steps.contains(each.step()) && each.outcome().isError());
     if (kept.isEmpty() || running.isRateLimited()) {
       stop();
       stream = Optional.empty();
@@ -99,16 +126,15 @@ public final class CopyTraffic {
   /** Describes it, while it sends. */
   public TrafficNote note() {
     Load load = stream.orElseThrow().load();
-    long writes = load.requests().stream().filter(each -> !each.recorded().isRead()).count();
+    long all = load.steps().map(Step::number).distinct().count();
+    long writes = load.steps().filter(each -> !each.isRead()).map(Step::number).distinct().count();
     return new TrafficNote(
         true,
         Optional.of(
-            writes == 0 || writes == load.requests().size()
-                ? TrafficMode.TESTS
-                : TrafficMode.READS),
+            writes == 0 || flows.recordedReads().isEmpty() ? TrafficMode.TESTS : TrafficMode.READS),
         "Ordeal repeats %s of the tests (%s). It sends %s a minute, and %s at once when a fault strikes"
             .formatted(
-                Phrases.count(load.requests().size(), "request"),
+                Phrases.count(all, "request"),
                 writes == 0 ? "only reads" : Phrases.count(writes, "write"),
                 Math.round(60 * load.perSecond()),
                 load.width()));
@@ -146,6 +172,16 @@ public final class CopyTraffic {
     return stream.filter(RequestStream::isHanging).isPresent();
   }
 
+  /** Returns whether a request has failed or hung since then. */
+  public boolean hasTroubleSince(long nanos) {
+    return stream.filter(each -> each.hasTroubleSince(nanos)).isPresent();
+  }
+
+  /** Returns whether a write is under way. */
+  public boolean isWriting() {
+    return stream.filter(RequestStream::isWriting).isPresent();
+  }
+
   public boolean isCalmSince(long nanos) {
     return stream.stream().allMatch(each -> each.isCalmSince(nanos));
   }
@@ -155,8 +191,24 @@ public final class CopyTraffic {
    */
   public BooleanSupplier sendTo(String service) {
     List<SentRequest> sent =
-        stream.flatMap(each -> each.slowestOf(service).map(each::sendSome)).orElse(List.of());
+        stream
+            .flatMap(each ->
+                each.slowestOf(service).map(step -> each.sendNext(usersAt(step, each.unqueued()))))
+            .orElse(List.of());
     return () -> sent.stream().allMatch(each -> each.isDelivered() || each.reply().isDone());
+  }
+
+  /** Takes some users up to a step, and returns those that have got there. */
+  private List<FlowRun> usersAt(Step step, int count) {
+    Flow flow =
+        flows().stream().filter(each -> each.steps().contains(step)).findFirst().orElseThrow();
+    List<FlowRun> all = Stream.generate(() -> users.beginAnew(flow)).limit(count).toList();
+    for (FlowRun user : all) {
+      while (user.hasWorked() && user.next().filter(next -> !next.equals(step)).isPresent()) {
+        user.take(client);
+      }
+    }
+    return all.stream().filter(user -> user.next().equals(Optional.of(step))).toList();
   }
 
   /** Tells how each request ends that a service is working on now. */
@@ -172,19 +224,20 @@ public final class CopyTraffic {
    */
   public Seen takeSamples(Optional<Long> recoveredNanos) {
     List<RequestStream.Sample> all = stream.map(RequestStream::takeSamples).orElse(List.of());
-    Map<RepeatedRequest, Outcomes.Sample> last = new HashMap<>();
-    all.forEach(each -> last.put(each.request(), each.outcome()));
-    List<RepeatedRequest> stale =
-        candidates.stream()
-            .filter(each -> recoveredNanos.isPresent() && last.containsKey(each))
-            .filter(each -> last.get(each).fate() == Outcomes.Fate.FAILED)
+    Map<Integer, Outcomes.Sample> last = new HashMap<>();
+    all.forEach(each -> last.put(each.step(), each.outcome()));
+    List<Integer> stale =
+        last.keySet().stream()
+            .filter(step ->
+                recoveredNanos.filter(nanos -> last.get(step).beganNanos() >= nanos).isPresent())
+            .filter(step -> last.get(step).fate() == Outcomes.Fate.FAILED)
             .toList();
     return new Seen(
         new Outcomes(
             UserImpact.Source.REQUESTS,
             all.stream()
                 .filter(each ->
-                    !stale.contains(each.request())
+                    !stale.contains(each.step())
                         || each.outcome().beganNanos() < recoveredNanos.orElseThrow())
                 .map(RequestStream.Sample::outcome)
                 .toList(),
@@ -204,7 +257,8 @@ public final class CopyTraffic {
     Reads now = new Reads(new HashSet<>(), new LinkedHashMap<>());
     for (EarlierRead read : reads) {
       SentRequest.Reply reply = check.send(read.recorded());
-      read.lossIn(reply).ifPresent(loss -> now.lost().put(read.name(), loss));
+      read.lossIn(reply, flows().stream().anyMatch(Flow::writes))
+          .ifPresent(loss -> now.lost().put(read.name(), loss));
       if (read.isKeptIn(reply)) {
         now.kept().add(read.name());
       }

@@ -4,6 +4,10 @@ import dev.ordeal.recovery.Outcomes;
 import dev.ordeal.recovery.TrafficClock;
 import dev.ordeal.recovery.calls.Answer;
 import dev.ordeal.recovery.calls.Exchange;
+import dev.ordeal.recovery.flows.Fit;
+import dev.ordeal.recovery.flows.FlowRun;
+import dev.ordeal.recovery.flows.Step;
+import dev.ordeal.recovery.flows.Users;
 import dev.ordeal.recovery.traffic.SentRequest.Reply;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -13,13 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
- * Sends requests at a steady rate without waiting for earlier answers, and records the outcome of
- * each. Thread-safe.
+ * Has users follow their flows at a steady rate of requests, without waiting for the answers to
+ * other users, and records the outcome of each request. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // No reply is exceptional.
 final class RequestStream {
@@ -33,23 +37,43 @@ final class RequestStream {
   /** The stream of a copy without faults is never asked for its samples. */
   private static final int MOST_SAMPLES = 20_000;
 
-  /** A request that has ended. */
-  record Sample(RepeatedRequest request, Outcomes.Sample outcome) {}
+  /** Further users that a surge has left halfway never finish. */
+  private static final int MOST_WAITING_USERS = 4;
+
+  /** A request that has ended, with the number of its step. */
+  record Sample(int step, Outcomes.Sample outcome) {}
 
   private final Function<Exchange, SentRequest> sender;
   private final TrafficClock clock;
-  private final Map<SentRequest, RepeatedRequest> underWay = new HashMap<>();
+  private final Users users;
+  private final BooleanSupplier areTestsRunning;
+  private final Deque<FlowRun> waiting = new ArrayDeque<>();
+  private final Map<SentRequest, Step> underWay = new HashMap<>();
   private final Deque<Sample> samples = new ArrayDeque<>();
-  private final Map<RepeatedRequest, Outcomes.Fate> lastFates = new HashMap<>();
+  private final Map<Integer, Outcomes.Fate> lastFates = new HashMap<>();
   private Load load;
   private int turn;
   private int leftOfSurge;
   private long fullUntilNanos = Long.MAX_VALUE;
   private long lastTroubleNanos;
+  private boolean isLastAnswered = true;
   private boolean isStopped;
   private boolean isRateLimited;
 
-  RequestStream(Load load, Function<Exchange, SentRequest> sender, TrafficClock clock) {
+  /**
+   * Begins to send.
+   *
+   * @param areTestsRunning while it holds and the stack works, nothing is sent. The tests may count
+   *     all records, or read the first of a list
+   */
+  RequestStream(
+      Load load,
+      Users users,
+      Function<Exchange, SentRequest> sender,
+      TrafficClock clock,
+      BooleanSupplier areTestsRunning) {
+    this.users = users;
+    this.areTestsRunning = areTestsRunning;
     this.load = load;
     this.sender = sender;
 
@@ -59,7 +83,9 @@ final class RequestStream {
 
   private synchronized void tick() {
     if (!isStopped) {
-      send(next(), () -> {});
+      if (!isLastAnswered || !areTestsRunning.getAsBoolean()) {
+        send(next(), () -> {});
+      }
       // A full rate would pile up work for a service that hangs, and delay its recovery.
       double rate =
           clock.now() < fullUntilNanos && !isHanging()
@@ -69,32 +95,48 @@ final class RequestStream {
     }
   }
 
-  private RepeatedRequest next() {
-    return load.requests().get(Math.floorMod(turn++, load.requests().size()));
+  private FlowRun next() {
+    return waiting.isEmpty()
+        ? users.begin(load.flows().get(Math.floorMod(turn++, load.flows().size())))
+        : waiting.remove();
   }
 
-  private SentRequest send(RepeatedRequest request, Runnable ifUsual) {
-    SentRequest sent = sender.apply(request.recorded());
-    underWay.put(sent, request);
-    sent.reply().thenAccept(reply -> clock.after(0, () -> ended(sent, request, reply, ifUsual)));
+  private SentRequest send(FlowRun user, Runnable ifUsual) {
+    Exchange request = user.request(clock.now());
+    SentRequest sent = sender.apply(request);
+    underWay.put(sent, user.next().orElseThrow());
+    sent.reply().thenAccept(reply -> clock.after(0, () -> ended(sent, user, request, ifUsual)));
     return sent;
   }
 
   private synchronized void ended(
-      SentRequest sent, RepeatedRequest request, Reply reply, Runnable ifUsual) {
-    underWay.remove(sent);
+      SentRequest sent, FlowRun user, Exchange request, Runnable ifUsual) {
+    Step step = underWay.remove(sent);
+    Reply reply = sent.reply().join();
     if (reply.answer().filter(Answer::isRateLimit).isPresent()) {
       isRateLimited = true;
       isStopped = true;
       return;
     }
-    Outcomes.Fate fate = fateOf(request, reply);
-    lastFates.put(request, fate);
+    boolean isUsual =
+        user.hear(request, reply.answer(), clock.now())
+            .filter(taken -> taken.fit() == Fit.UNLIKE)
+            .isEmpty();
+    if (!isUsual && user.hasLostLogin()) {
+      return; // The next user logs in again, and shows whether the stack works.
+    }
+    if (isUsual && user.next().isPresent() && waiting.size() < MOST_WAITING_USERS) {
+      waiting.add(user);
+    }
+    Outcomes.Fate fate = fateOf(isUsual, reply);
+    lastFates.put(step.number(), fate);
     samples.add(
-        new Sample(request, new Outcomes.Sample(reply.beganNanos(), reply.endedNanos(), fate)));
+        new Sample(
+            step.number(), new Outcomes.Sample(reply.beganNanos(), reply.endedNanos(), fate)));
     if (samples.size() > MOST_SAMPLES) {
       samples.remove();
     }
+    isLastAnswered = isUsual;
     if (fate == Outcomes.Fate.ANSWERED) {
       ifUsual.run();
     } else {
@@ -102,8 +144,8 @@ final class RequestStream {
     }
   }
 
-  private Outcomes.Fate fateOf(RepeatedRequest request, Reply reply) {
-    if (request.isUsual(reply)) {
+  private Outcomes.Fate fateOf(boolean isUsual, Reply reply) {
+    if (isUsual) {
       return reply.nanos() > load.hangNanos() ? Outcomes.Fate.LATE : Outcomes.Fate.ANSWERED;
     }
     return reply.isTimedOut() ? Outcomes.Fate.UNANSWERED : Outcomes.Fate.FAILED;
@@ -115,6 +157,7 @@ final class RequestStream {
 
   synchronized void change(Load next) {
     load = next;
+    waiting.clear();
   }
 
   /** Sends at the full rate until this time, and then at most one request a second. */
@@ -145,27 +188,42 @@ final class RequestStream {
 
   /** Returns whether any of its requests was given up the last time that it was sent. */
   synchronized boolean isHanging() {
-    return load.requests().stream().map(lastFates::get).anyMatch(Outcomes.Fate.UNANSWERED::equals);
+    return load.steps()
+        .map(Step::number)
+        .map(lastFates::get)
+        .anyMatch(Outcomes.Fate.UNANSWERED::equals);
+  }
+
+  /** Returns whether a request has failed or hung since then. */
+  synchronized boolean hasTroubleSince(long nanos) {
+    return lastTroubleNanos >= nanos;
+  }
+
+  synchronized boolean isWriting() {
+    return underWay.values().stream().anyMatch(step -> !step.isRead());
   }
 
   /** Returns the slowest request that a service works on from its beginning to its end. */
-  synchronized Optional<RepeatedRequest> slowestOf(String service) {
-    return load.requests().stream()
-        .filter(each -> each.servers().contains(service) && !isStopped)
-        .max(Comparator.comparing(load.usualNanos()::get));
+  synchronized Optional<Step> slowestOf(String service) {
+    return load.steps()
+        .filter(each -> each.route().servers().contains(service) && !isStopped)
+        .max(Comparator.comparing(load::nanosOf));
   }
 
   /** Returns false if Ordeal has seen that none of the requests leads to a service. */
   synchronized boolean reaches(String service) {
-    return load.requests().stream()
-        .anyMatch(each -> each.reached().stream().allMatch(all -> all.contains(service)));
+    return load.steps()
+        .anyMatch(each -> each.route().reached().stream().allMatch(all -> all.contains(service)));
   }
 
-  /** Sends a few at once, but so few that none of them has to wait in a queue. */
-  synchronized List<SentRequest> sendSome(RepeatedRequest request) {
-    return Stream.generate(() -> send(request, () -> {}))
-        .limit(Math.min(MOST_AT_STOP, load.unqueued()))
-        .toList();
+  /** Returns how many users can send a request at once, without any having to wait in a queue. */
+  synchronized int unqueued() {
+    return Math.min(MOST_AT_STOP, load.unqueued());
+  }
+
+  /** Has some users send their next requests at once. */
+  synchronized List<SentRequest> sendNext(List<FlowRun> some) {
+    return some.stream().map(user -> send(user, () -> {})).toList();
   }
 
   /**
@@ -175,8 +233,10 @@ final class RequestStream {
   synchronized void followUnderWay(
       String service, Executor in, Consumer<CopyTraffic.AtStop> ended) {
     underWay.forEach((sent, request) -> {
-      long longest = 2 * load.usualNanos().get(request) + SECOND / 2;
-      if (sent.isDelivered() && !sent.reply().isDone() && request.servers().contains(service)) {
+      long longest = 2 * load.nanosOf(request) + SECOND / 2;
+      if (sent.isDelivered()
+          && !sent.reply().isDone()
+          && request.route().servers().contains(service)) {
         sent.reply()
             .thenAcceptAsync(
                 reply -> {
@@ -189,11 +249,16 @@ final class RequestStream {
     });
   }
 
-  private static CopyTraffic.AtStop atStop(RepeatedRequest request, Reply reply) {
+  private static CopyTraffic.AtStop atStop(Step request, Reply reply) {
     return new CopyTraffic.AtStop(
         reply.nanos(),
-        Optional.of(request.name() + " " + reply.words())
-            .filter(any -> !request.isUsual(reply))
+        Optional.of(request.name().words() + " " + reply.words())
+            .filter(any ->
+                reply
+                    .answer()
+                    .filter(answer ->
+                        request.accepts(answer) || (request.waits() && !answer.isServerError()))
+                    .isEmpty())
             .filter(any -> reply.answer().filter(Answer::isRateLimit).isEmpty()));
   }
 

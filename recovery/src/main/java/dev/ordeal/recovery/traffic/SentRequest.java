@@ -12,7 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A recorded request that is being sent again. Thread-safe. */
+/** A request that is being sent. Thread-safe. */
 final class SentRequest implements CallTaps.Observer {
   /** After this long, its user gives up. */
   static final long PATIENCE_NANOS = 10_000_000_000L;

@@ -136,10 +136,10 @@ class CallMapTests {
   void a_call_that_comes_in_another_request_each_time_is_known_by_its_place_in_the_run() {
     CallMap map =
         CallMap.of(
-            run(tests -> tests.exchange("GET /a", 200, "", "ping").exchange("GET /b", 200, "")),
-            run(tests -> tests.exchange("GET /a", 200, "").exchange("GET /b", 200, "", "ping")));
+            run(tests -> tests.exchange("GET /a", 200, "", "info").exchange("GET /b", 200, "")),
+            run(tests -> tests.exchange("GET /a", 200, "").exchange("GET /b", 200, "", "info")));
 
-    assertThat(words(map)).containsExactly("PING, outside of requests");
+    assertThat(words(map)).containsExactly("INFO, outside of requests");
   }
 
   @Test
@@ -156,10 +156,10 @@ class CallMapTests {
   @Test
   void a_statement_that_has_been_prepared_meanwhile_is_found_by_its_place() {
     WalkStep.BreakCall step =
-        CallOrder.of(learned(tests -> tests.exchange("POST /a", 200, "", "ping", "insert into a")))
+        CallOrder.of(learned(tests -> tests.exchange("POST /a", 200, "", "info", "insert into a")))
             .get(0);
 
-    RecordedRun later = run(tests -> tests.exchange("POST /a", 200, "", "ping", "B S_1", "B S_2"));
+    RecordedRun later = run(tests -> tests.exchange("POST /a", 200, "", "info", "B S_1", "B S_2"));
 
     assertThat(later.calls())
         .extracting(call -> call.standsFor(step.call(), step.position().getAsInt()))

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.report.secret.Secrets;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CallNamesTests {
@@ -24,6 +26,41 @@ class CallNamesTests {
     assertThat(name("-\0\0\0\3UPDATE /* Page::save */ `page` SET a=1")).isEqualTo("UPDATE page");
     assertThat(name("*3\r\n$7\r\nhincrby\r\n$6\r\nvisits\r\n")).isEqualTo("HINCRBY");
     assertThat(name("\27\3\3\0\40 get from")).isEmpty();
+  }
+
+  @Test
+  void a_query_that_does_nothing_is_a_probe() {
+    assertThat(
+            List.of(
+                "Q\0\0\0\5\0",
+                "Q\0\0\0\6;\0",
+                "Q\0\0\0\14-- ping\0",
+                "Q\0\0\0\15SELECT 1\0",
+                "\1\0\0\0\16",
+                "\24\0\0\0\3/* ping */ SELECT 1"))
+        .map(this::name)
+        .containsOnly(CallNames.PROBE);
+    assertThat(name("Q\0\0\0\30select 1 from notes\0")).isEqualTo("SELECT notes");
+  }
+
+  @Test
+  void a_probe_is_no_call_and_moves_no_other() {
+    List<RecordedRun> runs =
+        Stream.of(
+                List.of("Q\0\0\0\5\0", "insert into notes"),
+                List.of("insert into notes"),
+                List.of("Q\0\0\0\5\0", "insert into notes"))
+            .map(calls ->
+                new MadeUpCalls(new RecordedRun(names, Optional.empty(), () -> 0))
+                    .exchange("POST /notes", 201, "", calls.toArray(String[]::new))
+                    .run())
+            .toList();
+
+    for (RecordedRun earlier : runs) {
+      assertThat(CallMap.of(earlier, runs.getLast()).entries())
+          .map(each -> each.call().name() + " " + each.position())
+          .containsExactly("INSERT notes 1");
+    }
   }
 
   @Test

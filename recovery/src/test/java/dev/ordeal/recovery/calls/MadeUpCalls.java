@@ -17,9 +17,6 @@ record MadeUpCalls(RecordedRun run) {
     public void detachClient() {}
 
     @Override
-    public void letGo() {}
-
-    @Override
     public void end() {}
   }
 

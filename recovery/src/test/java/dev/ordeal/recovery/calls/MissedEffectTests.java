@@ -120,7 +120,7 @@ class MissedEffectTests {
         .isEqualTo(
             new Answer(
                 200,
-                "",
+                answer.headers(),
                 answer.body(),
                 List.of("note", "7", "note", "7", "note", "7", "note", "7"),
                 true,

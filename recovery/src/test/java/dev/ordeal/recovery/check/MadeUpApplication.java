@@ -7,6 +7,7 @@ import dev.ordeal.environments.Containers;
 import dev.ordeal.environments.RequestSender;
 import dev.ordeal.environments.egress.Egress;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.recovery.calls.Exchange;
 import dev.ordeal.recovery.check.MadeUpStack.Trait;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.runner.walk.WalkStep;
@@ -30,7 +31,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private static final long SERVING_NANOS = SECOND / 4;
   private static final int POOL = 40;
 
-  /** A request or call, with what follows when the taps let it go on. */
+  /** A request or call, with what follows once its held reply is released. */
   private record To(String service, int port, boolean isFirst, List<Runnable> waiting)
       implements CallTaps.Handle {
     To(String service, int port, boolean isFirst) {
@@ -39,11 +40,6 @@ final class MadeUpApplication implements CallTaps, RequestSender {
 
     @Override
     public void detachClient() {}
-
-    @Override
-    public void letGo() {
-      end();
-    }
 
     @Override
     public void end() {
@@ -274,21 +270,14 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       return;
     }
     byte[] bytes = (line + " HTTP/1.1\r\n\r\n").getBytes(ISO_8859_1);
-    To request = new To("api", 80, true);
-    Decision decision = listener.heard(request, Optional.empty(), bytes);
+    Decision decision = listener.heard(new To("api", 80, true), Optional.empty(), bytes);
     decision.observer().sent(bytes);
-    request
-        .waiting()
-        .add(() ->
-            serve(
-                line,
-                answer -> {
-                  decision.observer().answered(http(answer));
-                  then.accept(answer);
-                }));
-    if (!decision.action().equals(Action.HOLD_CALL)) {
-      request.letGo();
-    }
+    serve(
+        line,
+        answer -> {
+          decision.observer().answered(http(answer));
+          then.accept(answer);
+        });
   }
 
   private void serve(String line, Consumer<String> then) {
@@ -450,9 +439,11 @@ final class MadeUpApplication implements CallTaps, RequestSender {
           clock.schedule(busyUntilNanos, () -> observer.answered(http(answer)));
         };
     observer.sent(new byte[0]);
-    isResending = true;
+    isResending = observer instanceof Exchange exchange && exchange.isResent();
     if (isRefused) {
       then.accept("403 used");
+    } else if (isRelapsing && random.nextInt(5) == 0) {
+      then.accept("503 unavailable");
     } else {
       serve(line, then);
     }

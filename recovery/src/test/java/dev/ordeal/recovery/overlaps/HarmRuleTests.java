@@ -17,8 +17,11 @@ import dev.ordeal.runner.walk.Call;
 import dev.ordeal.runner.walk.StepText;
 import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +38,6 @@ class HarmRuleTests {
   private record To(String service, int port, boolean isFirst) implements CallTaps.Handle {
     @Override
     public void detachClient() {}
-
-    @Override
-    public void letGo() {}
 
     @Override
     public void end() {}
@@ -64,13 +64,22 @@ class HarmRuleTests {
             .map(id -> record(Stream.of(answers).map(each -> each.replace("?", id)).toList()))
             .toList();
     usual = TestRequest.in(runs.get(1));
-    map = OverlapMap.of(runs.get(0), runs.get(1), sender(), 1);
+    map = OverlapMap.of(runs.get(0), runs.get(1), TrafficMode.REQUESTS, sequels(), 1);
     plain =
         new Order(
             "not sent",
             runs.stream()
-                .map(run -> RunAnswers.of(run, Optional.empty(), Optional.empty(), usual))
+                .map(run ->
+                    RunAnswers.of(
+                        run, TestRequest.in(run), Optional.empty(), Optional.empty(), usual))
                 .toList());
+  }
+
+  private Map<Call.Request, List<Call.Request>> sequels() {
+    List<Call.Request> all = usual.stream().map(TestRequest::name).toList();
+    return all.stream()
+        .collect(
+            Collectors.toMap(name -> name, name -> all.subList(all.indexOf(name), all.size())));
   }
 
   private void alone(String... answers) {
@@ -82,7 +91,7 @@ class HarmRuleTests {
         new WalkStep.Overlap(
             map.entries().get(0).calls().get(0), map.entries().get(until).name(), false);
     return new HarmRule(
-            new Overlapped(step, run(answers), 0, Optional.empty(), sharesConnection),
+            new Overlapped(step, run(answers), 0, Optional.empty(), sharesConnection, ""),
             map,
             plain,
             plain.varying())
@@ -108,6 +117,7 @@ class HarmRuleTests {
     copy.answered(http(answers[0]));
     return RunAnswers.of(
         run,
+        TestRequest.in(run),
         Optional.of(new RunAnswers.SentCopy(original, copy)),
         Optional.of(FAILS).filter(all::contains),
         usual);
@@ -328,32 +338,39 @@ class HarmRuleTests {
   }
 
   @Test
-  void tests_that_send_several_requests_at_once_or_none_in_http_are_left_out() {
+  void tests_may_send_several_requests_at_once_but_must_send_them_in_http() {
     RecordedRun parallel = new RecordedRun(names, Optional.empty(), () -> 0);
-    List.of(begin(parallel, "GET /a"), begin(parallel, "GET /b"))
-        .forEach(each -> each.answered(http("200")));
+    List<CallTaps.Observer> both = List.of(begin(parallel, "PUT /a"), begin(parallel, "PUT /b"));
+    call(parallel);
+    both.forEach(each -> each.answered(http("200")));
+    usual = TestRequest.in(parallel);
     RecordedRun encrypted = new RecordedRun(names, Optional.empty(), () -> 0);
     encrypted.heard(new To("web", 443, true), Optional.empty(), new byte[] {0x16, 3, 1});
 
-    assertThat(OverlapMap.of(parallel, parallel, sender(), 1).remark())
-        .get()
-        .asString()
-        .contains("several at once");
-    assertThat(OverlapMap.of(encrypted, encrypted, sender(), 1).remark())
+    assertThat(
+            OverlapOrder.of(OverlapMap.of(parallel, parallel, TrafficMode.REQUESTS, sequels(), 1)))
+        .hasSize(1);
+    assertThat(OverlapMap.of(encrypted, encrypted, TrafficMode.REQUESTS, Map.of(), 1).remark())
         .get()
         .asString()
         .contains("plain HTTP");
   }
 
   @Test
-  void a_write_gets_no_copy_if_only_reads_may_be_repeated_and_each_step_reads_back() {
+  void a_request_without_a_flow_gets_no_copy_and_each_step_reads_back() {
     tests("PUT /note", "GET /note", "DELETE /note");
     RecordedRun run = record(List.of("200", "200", "200"));
-    Resender sender = sender();
-    List<WalkStep.Overlap> all = OverlapOrder.of(OverlapMap.of(run, run, sender, 1));
-    sender.setMode(TrafficMode.READS);
+    usual = TestRequest.in(run);
+    Map<Call.Request, List<Call.Request>> sequels = new HashMap<>(sequels());
+    List<WalkStep.Overlap> all =
+        OverlapOrder.of(OverlapMap.of(run, run, TrafficMode.REQUESTS, sequels, 1));
+    sequels.remove(usual.getFirst().name());
+    OverlapMap fewer = OverlapMap.of(run, run, TrafficMode.REQUESTS, sequels, 1);
 
-    assertThat(OverlapOrder.of(OverlapMap.of(run, run, sender, 1)))
+    assertThat(fewer.remark())
+        .contains("Ordeal sends no copy of 1 request, since it has no flow for that");
+    assertThat(OverlapOrder.of(fewer))
+        .filteredOn(step -> !step.isTwin())
         .extracting(StepText::of)
         .containsExactly(
             "overlap \"SELECT notes\" #1 from web to db in \"GET /note\" #1, until \"DELETE /note\" #1");

@@ -12,6 +12,13 @@ import dev.ordeal.recovery.calls.CallNames;
 import dev.ordeal.recovery.calls.Exchange;
 import dev.ordeal.recovery.calls.RecordedRun;
 import dev.ordeal.recovery.calls.Resender;
+import dev.ordeal.recovery.flows.Client;
+import dev.ordeal.recovery.flows.DirectClient;
+import dev.ordeal.recovery.flows.Flow;
+import dev.ordeal.recovery.flows.FlowTrials;
+import dev.ordeal.recovery.flows.Flows;
+import dev.ordeal.recovery.flows.Learner;
+import dev.ordeal.recovery.flows.Users;
 import dev.ordeal.runner.cells.TrafficMode;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,8 +35,12 @@ class TrafficCheckTests {
   private final CallNames names = new CallNames();
   private final Shop shop = new Shop();
   private final Resender sender = new Resender(services -> shop);
+  private final Users users = new Users(1);
+  private final Client client = new DirectClient(sender);
   private final TrafficCheck check =
       new TrafficCheck(
+          users,
+          client,
           request -> new SentRequest(request, sender, new StoppedClock()),
           sent -> sent.reply().join());
 
@@ -53,15 +64,12 @@ class TrafficCheckTests {
     public void detachClient() {}
 
     @Override
-    public void letGo() {}
-
-    @Override
     public void end() {}
   }
 
   private static final class Shop implements RequestSender {
     private final Set<String> items = new HashSet<>();
-    private final Set<String> usedTokens = new HashSet<>();
+    private final Set<String> tokens = new HashSet<>();
     private final List<String> page = new ArrayList<>(List.of("Welcome", "Help", "About"));
     private int piece = Integer.MAX_VALUE;
     private int logged = 1;
@@ -89,7 +97,7 @@ class TrafficCheckTests {
         }
         case "GET /log" -> "200 " + "entry ".repeat(logged) + "end";
         case "GET /info" -> "200 start " + starts;
-        case "POST /redeem/" -> usedTokens.add(id) ? "200 result fine" : "200 error used";
+        case "POST /redeem/" -> tokens.remove(id) ? "200 result fine" : "200 error used";
         default -> throw new IllegalArgumentException(line);
       };
     }
@@ -128,36 +136,40 @@ class TrafficCheckTests {
     return run;
   }
 
-  private List<RepeatedRequest> candidates(TrafficMode mode, String... lines) {
-    RecordedRun earlier = run(11, lines);
-    RecordedRun later = run(22, lines);
+  private Flows flows(TrafficMode mode, String... lines) {
+    Learner learner = new Learner(run(11, lines), run(22, lines));
     sender.setMode(mode);
-    return RepeatedRequest.of(earlier, later, sender::allows);
+    FlowTrials trials = new FlowTrials(learner, users, client);
+    return mode == TrafficMode.READS ? trials.reads() : trials.all();
   }
 
   private List<String> repeated(TrafficMode mode, String... lines) {
-    return check.measure(candidates(mode, lines)).stream()
-        .flatMap(load -> load.requests().stream())
-        .map(RepeatedRequest::name)
+    return check.measure(flows(mode, lines)).stream()
+        .flatMap(Load::steps)
+        .map(step -> step.name().words())
         .toList();
   }
 
   @Test
   void a_one_time_token_is_left_out_although_its_error_has_the_status_200() {
+    shop.tokens.addAll(List.of("11", "22"));
     assertThat(repeated(TrafficMode.REQUESTS, "POST /redeem/ID", "PUT /items/ID", "GET /items/ID"))
         .containsExactly("PUT /items/*", "GET /items/*");
   }
 
   @Test
-  void a_read_of_deleted_data_is_left_out_although_a_repeated_write_brings_that_back() {
+  void each_user_reads_and_deletes_only_its_own_record() {
+    shop.items.add("7");
     assertThat(repeated(TrafficMode.REQUESTS, "PUT /items/ID", "GET /items/ID", "DELETE /items/ID"))
-        .containsExactly("PUT /items/*");
+        .containsExactly("PUT /items/*", "GET /items/*", "DELETE /items/*");
+    assertThat(shop.items).contains("7");
   }
 
   @Test
   void the_mode_reads_sends_no_write() {
     assertThat(repeated(TrafficMode.READS, "PUT /items/ID", "GET /items/ID"))
         .containsExactly("GET /items/*");
+    assertThat(shop.items).containsOnly("11", "22");
   }
 
   @ParameterizedTest
@@ -173,7 +185,7 @@ class TrafficCheckTests {
 
   @Test
   void a_rate_limit_lowers_the_load_to_the_least() {
-    List<RepeatedRequest> candidates = candidates(TrafficMode.REQUESTS, "GET /info");
+    Flows candidates = flows(TrafficMode.REQUESTS, "GET /info");
     assertThat(check.measure(candidates).orElseThrow().width()).isEqualTo(32);
 
     shop.allowed = 10;
@@ -188,46 +200,49 @@ class TrafficCheckTests {
     String[] lines = {"PUT /items/ID", "GET /items/ID", "GET /items", "GET /info"};
     List<EarlierRead> reads = EarlierRead.of(run(11, lines), run(22, lines));
     shop.starts++;
-    assertThat(losses(reads)).isEmpty();
+    assertThat(losses(reads, false)).isEmpty();
 
     shop.items.remove("11");
 
-    assertThat(losses(reads))
+    assertThat(losses(reads, false))
         .containsExactlyInAnyOrder(
             "GET /items/* got status 200 before the fault, and gets 404 now",
             "GET /items lacks values that it had before the fault");
     shop.allowed = 0;
-    assertThat(losses(reads)).isEmpty();
+    assertThat(losses(reads, false)).isEmpty();
   }
 
   @Test
   void a_page_that_the_traffic_has_filled_is_usual_and_has_lost_nothing() {
     RecordedRun earlier = run(11, "POST /page/ID", "GET /page");
     RecordedRun later = run(22, "POST /page/ID", "GET /page");
-    List<RepeatedRequest> requests = RepeatedRequest.of(earlier, later, sender::allows);
+    List<Flow> requests =
+        new FlowTrials(new Learner(earlier, later), users, client).all().forTraffic();
 
     for (int round = 0; round < 5; round++) {
-      assertThat(check.usual(requests)).hasSize(2);
+      assertThat(check.usual(requests))
+          .singleElement()
+          .satisfies(flow -> assertThat(flow.steps()).hasSize(2));
     }
-    assertThat(losses(EarlierRead.of(earlier, later))).isEmpty();
+    assertThat(losses(EarlierRead.of(earlier, later), true)).isEmpty();
 
     shop.page.clear();
-    assertThat(check.usual(requests.subList(1, 2))).isEmpty();
-    assertThat(losses(EarlierRead.of(earlier, later))).hasSize(1);
+
+    assertThat(losses(EarlierRead.of(earlier, later), true)).hasSize(1);
   }
 
   @Test
   void an_answer_stays_usual_when_it_grows_past_what_is_read() {
-    List<RepeatedRequest> requests = candidates(TrafficMode.READS, "GET /log");
+    List<Flow> requests = flows(TrafficMode.READS, "GET /log").recordedReads();
     shop.logged = Answer.MOST_BYTES / 5;
     shop.piece = 1 << 14;
 
     assertThat(check.usual(requests)).hasSize(1);
   }
 
-  private List<String> losses(List<EarlierRead> reads) {
+  private List<String> losses(List<EarlierRead> reads, boolean hasWrites) {
     return reads.stream()
-        .flatMap(read -> read.lossIn(check.send(read.recorded())).stream())
+        .flatMap(read -> read.lossIn(check.send(read.recorded()), hasWrites).stream())
         .toList();
   }
 }

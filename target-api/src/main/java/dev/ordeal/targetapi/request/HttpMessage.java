@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * A request or an answer in HTTP/1, as far as it has come. Its texts have a character for each
  * byte.
  *
- * @param headers by their names in lower case
+ * @param headers by their names in lower case. Several cookies stand in one line each
  * @param body without the sizes of its chunks
  */
 public record HttpMessage(
@@ -62,7 +62,11 @@ public record HttpMessage(
     Map<String, String> headers = new HashMap<>();
     for (int i = 1; i < lines.length; i++) {
       String[] header = lines[i].split(":", 2);
-      headers.putIfAbsent(header[0].toLowerCase(Locale.ROOT), header[header.length - 1].strip());
+      String name = header[0].toLowerCase(Locale.ROOT);
+      headers.merge(
+          name,
+          header[header.length - 1].strip(),
+          (first, next) -> name.equals("set-cookie") ? first + "\n" + next : first);
     }
     String raw = text.substring(end.end());
     String first = lines[0].strip();

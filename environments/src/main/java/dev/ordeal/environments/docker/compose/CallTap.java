@@ -78,11 +78,6 @@ final class CallTap {
     }
 
     @Override
-    public void letGo() {
-      tap.program.tell("go " + id);
-    }
-
-    @Override
     public void end() {
       tap.program.tell("end " + id);
       tap.observers.remove(id);

@@ -17,8 +17,7 @@
 #   synced
 #
 # It reads:
-#   pass | record | hold-call | drop-call | drop-reply | hold-reply | answer-503 | answer-429
-#   go ID                       delivers a call that was held, and goes on recording it
+#   pass | record | drop-call | drop-reply | hold-reply | answer-503 | answer-429
 #   ignore ADDRESS...           passes the calls from these addresses unreported, and prints "synced"
 #   detach ID                   resets a call for its client only; the server keeps working on it
 #   end ID                      releases a held reply, or ends a call that was detached
@@ -42,6 +41,7 @@ my $TO_QUEUE       = "-j NFQUEUE --queue-num $QUEUE --queue-bypass";
 my $NAME_BYTES     = 1024;
 my $RECORDED_BYTES = 256 << 10;
 my $HELD_PACKETS   = 100;
+my $MOST_STATEMENTS = 2000;    # of one connection
 my $PAUSE_TICKS    = 3;    # of 10 ms
 my $HTTP_REQUEST   = qr{\A[A-Z]{3,9} (?:/|https?://)};
 my $HTTP_CLOSE     = qr{\A[^\r\n]*HTTP/1\.0|\A(?:[^\r\n]++\r\n)+connection: *close}i;
@@ -174,14 +174,11 @@ sub decide {
     return 'ignored' if $ignored{$address};
     print "call $last_id $address $it->{port} $place ", unpack('H*', $it->{name}), "\n";
     $calls{$it->{id}} = $it;
-    $it->{waiting} = [];    # "go" can overtake the decision
     my $decision;
     until ($decision) {
         read_input() until $input =~ /\n/;
         $decision = obey();
     }
-    delete $it->{waiting} if $decision ne 'hold-call';
-    $decision = 'record'  if $decision eq 'hold-call';
     delete $calls{$it->{id}} if $decision =~ /^(pass|drop-)/;
     return $decision;
 }
@@ -196,20 +193,67 @@ sub begins_call {
         && ($it->{syncs} != $syncs || (POSIX::times)[0] - $it->{ticks} >= $PAUSE_TICKS);
 }
 
-# Returns no verdict for a packet that is held.
+# Follows the prepared statements of PostgreSQL. Returns the first statement that a call runs after any BEGIN,
+# as a plain query, or nothing if it binds none.
+sub postgres_statement {
+    my ($it, $data) = @_;
+    my (@run, $binds);
+    for (my $at = 0; substr($data, $at, 5) =~ /\A([BCDEHPQS])(\0...)/s;) {
+        my ($type, $length) = ($1, unpack 'N', $2);
+        last if $length < 4;
+        my ($first, $second) = split /\0/, substr($data, $at + 5, $length - 4) . "\0\0", 3;
+        remember($it, $first, $second) if $type eq 'P';
+        push @run, $first if $type eq 'Q';
+        if ($type eq 'B') {
+            $binds++;
+            push @run, $it->{statements}{$second};
+            $it->{unknown} = $second if @run == 1 && !defined $run[0];
+        }
+        last if ($at += 1 + $length) >= length $data;
+    }
+    return unless $binds;
+    delete $it->{unknown} if @run > 1;
+    shift @run while @run > 1 && ($run[0] // '') =~ /\A(?:BEGIN|SAVEPOINT)/i;
+    return defined $run[0] ? "Q\0\0\0\0$run[0]\0" : "\0" x length $data;
+}
+
+sub remember {
+    my ($it, $name, $statement) = @_;
+    $it->{statements} = {} if keys %{$it->{statements}} >= $MOST_STATEMENTS;
+    $it->{statements}{$name} = substr($statement, 0, $NAME_BYTES);
+}
+
+# Returns the bytes by which a call is named. A prepared statement of PostgreSQL or MySQL gets its SQL.
+sub name_of {
+    my ($it, $data) = @_;
+    delete @$it{qw(unknown preparing)};
+    $it->{preparing} = $1 if $data =~ /\A...\0\x16(.*)/s;
+    return "\0\0\0\0\3$it->{statements}{$1}" if $data =~ /\A...\0\x17(....)/s && $it->{statements}{$1};
+    return substr(postgres_statement($it, $data) // $data, 0, $NAME_BYTES);
+}
+
+# MySQL's reply has the number of a new statement. That of PostgreSQL shows if one that was prepared
+# before this program began is empty or concerns a transaction.
+sub learn_from_reply {
+    my ($it, $data) = @_;
+    my ($unknown, $preparing) = delete @$it{qw(unknown preparing)};
+    remember($it, $1, $preparing) if defined $preparing && $data =~ /\A...\x01\0(....)/s;
+    remember($it, $unknown, $1 // '')
+        if defined $unknown && $data =~ /\A2\0{3}\4(?:n\0{3}\4)?(?:I\0{3}\4|C\0{3}.(BEGIN|COMMIT|ROLLBACK)\0)/s;
+}
+
 sub from_client {
-    my ($it, $packet, $sequence, $acknowledged, $data) = @_;
+    my ($it, $sequence, $acknowledged, $data) = @_;
     $it->{client_awaits} = $acknowledged;
     return $ACCEPT if $data eq '';
     $data = new_data($it, 'client_sent', $sequence, $data);
-    return $it->{waiting} ? $DROP : $ACCEPT if $data eq '';
-    return $ACCEPT if is_control($data) && !$it->{waiting};
+    return $ACCEPT if $data eq '' || is_control($data);
     if ($it->{held}) {
         print "sent $it->{id} \n";
         return $ACCEPT;
     }
     if (begins_call($it)) {
-        @$it{qw(name is_asking sent answer)} = (substr($data, 0, $NAME_BYTES), 1, 0, 0);
+        @$it{qw(name is_asking sent answer)} = (name_of($it, $data), 1, 0, 0);
         $it->{decision} = decide($it, $it->{id} ? 'later' : 'first');
     }
     @$it{qw(syncs ticks)} = ($syncs, (POSIX::times)[0]);
@@ -219,9 +263,7 @@ sub from_client {
         return reset_both($it);
     }
     record($it, 'sent', $data) if $it->{decision} eq 'record';
-    return $ACCEPT unless $it->{waiting};
-    push @{$it->{waiting}}, $packet;
-    return undef;
+    return $ACCEPT;
 }
 
 sub begin_reply {
@@ -245,6 +287,7 @@ sub from_server {
         # After 100 Continue or 103 Early Hints, the call goes on and its reply is still to come.
         return $ACCEPT if $data =~ m{\A(?:HTTP/1\.1 10[023](?:[^\r\n]++\r\n|\r\n)(?:[^\r\n]++\r\n)*+\r\n)++\z};
         $closing_ports{$it->{port}} = $data =~ $HTTP_CLOSE if $data =~ m{\AHTTP/1};
+        learn_from_reply($it, $data);
         begin_reply($it) if $it->{is_asking};
         return reset_both($it) if $it->{decision} eq 'drop-reply';
         $it->{held} //= [] if $it->{decision} eq 'hold-reply';
@@ -280,13 +323,13 @@ sub judge {
         return $is_incoming ? $DROP : $ACCEPT;
     }
     my $verdict = $is_incoming
-        ? from_client($it, $packet, $sequence, $acknowledged, $data)
+        ? from_client($it, $sequence, $acknowledged, $data)
         : from_server($it, $packet, $sequence, $acknowledged, $data);
     if ($flags & ($FIN | $RST)) {
         my $side = $is_incoming ? 'caller' : 'server';
         print "closed $it->{id} $side\n" if $calls{$it->{id} // ''} && !$it->{"$side closed"};
         $it->{"$side closed"} = 1;
-        if (!$it->{held} && !$it->{waiting} && !$it->{is_reset} && ($flags & $RST || ($it->{'caller closed'} && $it->{'server closed'}))) {
+        if (!$it->{held} && !$it->{is_reset} && ($flags & $RST || ($it->{'caller closed'} && $it->{'server closed'}))) {
             delete $connections{$key};
             delete $calls{$it->{id} // ''} unless $it->{is_detached};
         }
@@ -345,8 +388,6 @@ sub obey {
         print "synced\n";
     } elsif ($verb eq 'detach') {
         detach($calls{$words[0]}) if $calls{$words[0]};
-    } elsif ($verb eq 'go') {
-        verdict($ACCEPT, $_) for @{delete(($calls{$words[0]} // {})->{waiting}) // []};
     } elsif ($verb eq 'end') {
         end_call(@words);
     } else {

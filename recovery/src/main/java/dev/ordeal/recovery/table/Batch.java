@@ -1,0 +1,45 @@
+package dev.ordeal.recovery.table;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The passes on one copy that only flows have judged. They count once the tests have passed there
+ * after them.
+ */
+final class Batch {
+  private static final long LEAST_NANOS = 60_000_000_000L;
+
+  /** The tests get about a tenth of a copy's time. */
+  private static final int RUNS = 10;
+
+  private final List<Report> passes = new ArrayList<>();
+  private long sinceNanos;
+
+  void add(Report pass, long nowNanos) {
+    sinceNanos = passes.isEmpty() ? nowNanos : sinceNanos;
+    passes.add(pass);
+  }
+
+  boolean isEmpty() {
+    return passes.isEmpty();
+  }
+
+  /** Returns whether tests of this length are to run before any further job. */
+  boolean isDue(long nowNanos, long runNanos) {
+    return !passes.isEmpty()
+        && (nowNanos - sinceNanos >= Math.max(LEAST_NANOS, RUNS * runNanos)
+            || passes.stream().anyMatch(pass -> questionOf(pass).largestBatch() <= passes.size()));
+  }
+
+  static Question questionOf(Report pass) {
+    return ((Job.Trial) pass.job()).question();
+  }
+
+  /** Empties it, and returns its passes. */
+  List<Report> take() {
+    List<Report> all = List.copyOf(passes);
+    passes.clear();
+    return all;
+  }
+}
