@@ -68,6 +68,7 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   public record Start(Duration time, boolean isInterrupted, boolean hasKeptData) {}
 
   private final List<Start> starts = new ArrayList<>();
+  private final List<MadeUpCopy.TestRecord> testRecords = new ArrayList<>();
   private final List<Block> blocks = new ArrayList<>();
   private final List<Glance> glances = new ArrayList<>();
   private final MadeUpStack stack;
@@ -180,6 +181,7 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
           public void close() {}
         });
     running--;
+    testRecords.add(copy.testRecord());
     if (copy.effective() > 0) {
       setupsAfterFaults.add(launch.setup());
     }
@@ -221,6 +223,10 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
 
   public List<Start> starts() {
     return starts;
+  }
+
+  public List<MadeUpCopy.TestRecord> testRecords() {
+    return testRecords;
   }
 
   public List<Block> blocks() {

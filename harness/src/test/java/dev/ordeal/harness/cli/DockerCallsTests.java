@@ -163,6 +163,36 @@ class DockerCallsTests {
   }
 
   @Test
+  void a_prepared_statement_is_named_by_its_sql_and_a_probe_is_no_call() throws IOException {
+    others =
+        "store:\n  command: "
+            + perl(
+                """
+                $s = IO::Socket::INET->new(LocalPort => 8080, Listen => 9, ReuseAddr => 1); $SIG{PIPE} = $SIG{CHLD} = "IGNORE";
+                while ($c = $s->accept) { next if fork; syswrite $c, "\\x0c\\0\\0\\1\\0\\7\\0\\0\\0" while sysread $c, $_, 999; exit }\
+                """);
+    String front =
+        perl(
+            """
+            sub pg { pack("a N", $_[0], 4 + length $_[1]) . $_[1] } sub ask { $d && syswrite($d, $_[0]) && sysread $d, $x, 99 }
+            $s = IO::Socket::INET->new(LocalPort => 8000, Listen => 9, ReuseAddr => 1); $SIG{PIPE} = "IGNORE";
+            while ($c = $s->accept) { sysread $c, $line, 999;
+            ask(pg("Q", "\\0")) or $d = IO::Socket::INET->new("store:8080"),
+            ask(pg("P", "s1\\0BEGIN\\0\\0\\0") . pg("P", "s2\\0insert into notes values (1)\\0\\0\\0")), ask("\\x14\\0\\0\\0\\x16select a from pages");
+            $ok = $line =~ /^PUT/ ? ask(pg("B", "\\0s1\\0") . pg("B", "\\0s2\\0 delete") . pg("S", "")) : ask("\\x0a\\0\\0\\0\\x17\\7\\0\\0\\0\\0");
+            print $c "HTTP/1.1 ", $ok ? 200 : 502, " OK\\r\\nContent-Length: 0\\r\\n\\r\\n"; close $c }\
+            """);
+
+    assertEnds(searchWith(front, "--seeds=2"), 0, "2 broken");
+    assertThat(stack.record().calls())
+        .extracting(CallRow::title)
+        .contains(
+            "PUT /notes/*, call 1: front to store, INSERT notes",
+            "GET /notes/*, call 1: front to store, SELECT pages")
+        .noneMatch(title -> title.contains("PING"));
+  }
+
+  @Test
   void tests_that_cause_no_call_get_one_line() throws IOException {
     Result result =
         searchWith(

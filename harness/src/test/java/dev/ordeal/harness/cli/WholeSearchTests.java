@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.nightly.JunitXml;
+import dev.ordeal.recovery.check.MadeUpCopy;
 import dev.ordeal.recovery.check.MadeUpStack;
 import dev.ordeal.recovery.check.MadeUpStack.Trait;
 import dev.ordeal.recovery.check.MadeUpStack.Truth;
@@ -212,6 +213,68 @@ class WholeSearchTests {
   void no_sound_stack_fails_or_is_warned() {
     holds(
         is(Truth.SOUND), search -> search.exitCode() == 0 && search.record().warnings().isEmpty());
+  }
+
+  @Test
+  void slow_tests_run_less_than_twice_for_each_cell_and_never_beside_a_write_of_the_traffic() {
+    holds(
+        stack -> stack.is(Trait.SLOW_TESTS_THAT_COUNT),
+        search ->
+            search
+                    .log()
+                    .contains(
+                        "Ordeal has learned %s of the %1$s requests"
+                            .formatted(2 * search.stack().kinds()))
+                && search.place().testRecords().stream().mapToInt(MadeUpCopy.TestRecord::runs).sum()
+                    < 2 * search.record().recovery().size()
+                        + (search.stack().hasFirstStart() ? 10 : 0)
+                        + search.place().starts().size()
+                && search.place().testRecords().stream()
+                    .noneMatch(MadeUpCopy.TestRecord::hasForeignWrite));
+  }
+
+  @Test
+  void damage_that_only_the_tests_see_is_blamed_on_the_fault_that_did_it() {
+    holds(
+        stack -> stack.is(Trait.HIDES_DAMAGE_OF_KILL),
+        search ->
+            search.record().recovery().stream()
+                .allMatch(cell ->
+                    cell.state().isFailure()
+                        == (cell.service().equals("db")
+                            && List.of("kill", "outage").contains(cell.fault()))));
+    holds(
+        stack -> stack.is(Trait.HIDES_DAMAGE_OF_CALL),
+        search ->
+            search.log().contains("that the flows had passed")
+                && search.record().calls().stream()
+                    .filter(row ->
+                        row.attempts().stream()
+                            .anyMatch(each -> each.state() == CallRow.State.FAILED))
+                    .allMatch(row -> row.request().startsWith("GET ")));
+  }
+
+  @Test
+  void a_write_that_a_flow_has_lost_is_shown_with_its_requests() {
+    holds(
+        stack -> stack.is(Trait.LOSES_WRITE_OF_FLOW),
+        search ->
+            search
+                .log()
+                .matches(
+                    "(?s).*confirms a write that db never got\\s+flow +[^\\n]*PUT /\\w+/\\*, GET /.*"));
+  }
+
+  @Test
+  void no_copy_that_is_starting_holds_the_tests_for_longer_than_any_other() {
+    holds(
+        stack -> stack.is(Trait.HANGS_AT_FIRST_START),
+        search ->
+            search.place().testRecords().stream()
+                .allMatch(each ->
+                    each.longestHang()
+                            .compareTo(search.stack().run().multipliedBy(3).plusSeconds(35))
+                        < 0));
   }
 
   @Test
@@ -465,7 +528,9 @@ class WholeSearchTests {
         stack -> stack.is(Trait.TORN_BY_OUTAGE),
         search ->
             search.exitCode() == 1
-                && search.log().contains("no restart helped; repeating it")
+                // Slow tests are never interrupted, so that a repeat without them is not needed.
+                && (search.log().contains("no restart helped; repeating it")
+                    || search.stack().run().toSeconds() >= 1)
                 && (search.room() == 1 || search.log().contains("confirmed: ")));
   }
 

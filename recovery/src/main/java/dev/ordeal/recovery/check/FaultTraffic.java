@@ -62,7 +62,7 @@ final class FaultTraffic {
    * working.
    */
   void prepare() {
-    source.begin();
+    source.beginUntapped();
     if (stale.isPresent() && stale.equals(source.sending())) {
       // The write of an item would be taken for a request of the tests, and be repeated.
       items.ifPresent(ItemClients::stop);

@@ -25,6 +25,9 @@ import java.util.stream.IntStream;
 final class FlowSource {
   private static final int RUNS = 3;
 
+  /** Quicker tests cost little more than a flow, and their own checks see more. */
+  private static final long SLOW_NANOS = 1_000_000_000L;
+
   /** A recording gives up after this many further runs of the tests. */
   private static final int MOST_RUNS = 7;
 
@@ -78,7 +81,7 @@ final class FlowSource {
 
   /** Returns whether flows take the place of most runs of the tests, or are expected to. */
   boolean spareRuns() {
-    return !hasItems && lessons.or(() -> offered).filter(Lessons::sparesRuns).isPresent();
+    return lessons.or(() -> offered).filter(Lessons::sparesRuns).isPresent();
   }
 
   /** Returns whether this copy's own tests have taught the flows. */
@@ -110,6 +113,7 @@ final class FlowSource {
       return;
     }
     recorder.orElseThrow().end(present.get());
+    recorder.orElseThrow().stopListening();
     if (run.isGood()) {
       passed.add(present.get());
       runNanos = Math.min(runNanos, run.endedNanos() - run.beganNanos());
@@ -162,13 +166,16 @@ final class FlowSource {
     if (obstacle.isEmpty()) {
       FlowTrials trials =
           new FlowTrials(new Learner(passed.get(1), passed.get(2)), users, client());
+      Flows flows = runs.resender().mode() == TrafficMode.REQUESTS ? trials.all() : trials.reads();
+      boolean sparesRuns = runNanos >= SLOW_NANOS && !hasItems && !flows.byStep().isEmpty();
       lessons =
           Optional.of(
               new Lessons(
                   recorder.orElseThrow().names(),
                   List.copyOf(passed),
                   runNanos,
-                  runs.resender().mode() == TrafficMode.REQUESTS ? trials.all() : trials.reads()));
+                  flows,
+                  sparesRuns));
     }
     return obstacle;
   }

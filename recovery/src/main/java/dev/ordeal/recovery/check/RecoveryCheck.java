@@ -154,8 +154,9 @@ final class RecoveryCheck {
         return result;
       }
     }
-    runs.awaitHealth();
-    return follow(watched(new StartRule(copy.now(), limit, !flows.spareRuns())), Urgency.USUAL);
+    Rule rule = watched(new StartRule(copy.now(), limit, !flows.spareRuns()));
+    runs.awaitHealth(copy.now() + limit.toNanos());
+    return follow(rule, Urgency.USUAL);
   }
 
   /** A start that was interrupted is judged by its own evidence. */
@@ -342,13 +343,18 @@ final class RecoveryCheck {
 
   /** Items come first and alone, since the tests are not to blame for a backlog. */
   private RecoveryResult watch(WalkStep.WatchSuite step, boolean isBrief) {
-    if (!isBrief) {
-      source.begin();
-    }
-    // Slow tests have just passed four times, so one more run at the end of the watch will do.
     boolean runsOnce = leavesTestsForLater() && step.equals(WalkStep.WatchSuite.USUAL);
+    if (!isBrief && !runsOnce) {
+      source.beginUntapped();
+    }
     if (runsOnce) {
-      copy.sleepUntil(copy.now() + RecoveryResult.WATCH_NANOS);
+      // The runs that have taught the flows count as a part of the watch.
+      long watchedNanos = flows.areOwn() ? 4 * runs.baseline().runNanos() : 0;
+      if (watchedNanos >= RecoveryResult.WATCH_NANOS && runs.newExits().isEmpty()) {
+        return judge(
+            RecoveryResult.of(Outcome.RECOVERED, "The tests passed 4 times without any fault."));
+      }
+      copy.sleepUntil(copy.now() + RecoveryResult.WATCH_NANOS - watchedNanos);
     }
     if (items.isPresent() && !isBrief) {
       items.get().writeAtLeast(step.items());
@@ -506,8 +512,6 @@ final class RecoveryCheck {
               traffic.awaitAnswers(recovery.nextDecisionNanos());
             }
             urgency = recovery.urgencyAt(copy.now());
-          } else if (!runs.hasStarted() && !runs.needsSetup() && !run.isGood()) {
-            runs.awaitHealth();
           }
         }
         case Rule.Restart restart -> {

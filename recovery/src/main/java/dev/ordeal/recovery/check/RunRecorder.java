@@ -97,6 +97,11 @@ final class RunRecorder implements Requester {
     return run;
   }
 
+  /** Keeps the requests of later runs out of one that has ended. */
+  void stopListening() {
+    taps.listen((call, caller, beginning) -> CallTaps.Decision.PASS);
+  }
+
   void detach() {
     taps.detach();
   }

@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 final class TestRuns {
   private static final long SECOND = 1_000_000_000L;
 
-  /** Docker first runs a health check after 30 seconds, unless the file says otherwise. */
-  private static final long LONGEST_WAIT_FOR_HEALTH_NANOS = 40 * SECOND;
+  /** A start that a refused connection holds up is to be reported within a minute. */
+  private static final Duration PATIENCE_AFTER_REFUSAL = Duration.ofSeconds(40);
 
   private final RunningCopy copy;
   private final Containers containers;
@@ -163,9 +163,14 @@ final class TestRuns {
    * Waits while a service is starting by its health check. Tests would take the processor from it,
    * and fail halfway.
    */
-  void awaitHealth() {
-    long untilNanos = copy.now() + LONGEST_WAIT_FOR_HEALTH_NANOS;
+  void awaitHealth(long untilNanos) {
     while (copy.now() < untilNanos
+        && containers
+            .egress()
+            .filter(way ->
+                !way.newRefusals().isEmpty()
+                    && way.sinceFirstRefusal().compareTo(PATIENCE_AFTER_REFUSAL) >= 0)
+            .isEmpty()
         && containers.unhealthy().stream().anyMatch(Containers.Unhealthy::isStarting)) {
       coordinator.tell(new CopyEvent.Working("waiting for the health checks"));
       copy.sleepUntil(copy.now() + SECOND / 2);

@@ -48,6 +48,8 @@ final class TrafficSource {
   /** Whether the traffic has yet to begin. A copy that only breaks calls needs none. */
   private boolean isDue;
 
+  private boolean isTapped = true;
+
   /** The result of tests that have failed without a fault since the traffic began. */
   private Optional<RecoveryResult> harm = Optional.empty();
 
@@ -143,7 +145,7 @@ final class TrafficSource {
     obstacle.map(TrafficNote::ofTests).ifPresent(this::tell);
     isDue = flows.lessons().isPresent() && coordinator.wantsTraffic();
     if (obstacle.isPresent()) {
-      flows.untap();
+      untap();
     }
     if (!isDue || !flows.areOwn()) {
       return Optional.empty();
@@ -159,13 +161,32 @@ final class TrafficSource {
     return Optional.of(run);
   }
 
+  /** Begins the traffic for a fault or its control, which no tap is to slow down. */
+  void beginUntapped() {
+    if (isTapped && traffic.isPresent()) {
+      stop();
+      isDue = true;
+    }
+    untap();
+    begin();
+  }
+
+  private void untap() {
+    flows.untap();
+    isTapped = false;
+  }
+
   /** Begins the traffic, unless that is done or there is to be none. */
-  void begin() {
+  private void begin() {
     if (!isDue) {
       return;
     }
     isDue = false;
-    flows.untap();
+    // A copy whose flows spare runs may go on to overlaps, and the taps know its prepared
+    // statements.
+    if (!flows.spareRuns() || !isTapped) {
+      untap();
+    }
     Lessons lessons = flows.lessons().orElseThrow();
     recordedNanos = copy.now();
     runsAtRecording = runs.tests().runs();

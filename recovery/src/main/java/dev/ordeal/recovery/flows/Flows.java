@@ -100,6 +100,9 @@ public record Flows(
 
   /** Says how many requests it has learned. */
   public String words() {
+    if (byStep.isEmpty()) {
+      return "Ordeal has no flow for any request of the tests";
+    }
     return "Ordeal has learned %s of the %s of the tests, as %s"
         .formatted(
             Phrases.number(byStep.size()),

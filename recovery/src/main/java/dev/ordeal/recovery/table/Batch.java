@@ -1,5 +1,6 @@
 package dev.ordeal.recovery.table;
 
+import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,6 +31,27 @@ final class Batch {
     return !passes.isEmpty()
         && (nowNanos - sinceNanos >= Math.max(LEAST_NANOS, RUNS * runNanos)
             || passes.stream().anyMatch(pass -> questionOf(pass).largestBatch() <= passes.size()));
+  }
+
+  /** Returns whether it has a fault of this service, action or pair of services. */
+  boolean has(String target) {
+    return passes.stream().anyMatch(pass -> questionOf(pass).fault().target().equals(target));
+  }
+
+  /**
+   * Returns whether the tests must run before a job. Its restart of another service could repair
+   * what only they would see, and nothing can follow an action or the stop of the stack.
+   */
+  boolean endsBefore(Job job) {
+    if (passes.isEmpty() || !(job instanceof Job.Trial trial)) {
+      return !passes.isEmpty();
+    }
+    Question next = trial.question();
+    return next.isCall()
+        ? !passes.getFirst().job().isOfCalls()
+            || next.fault().steps().stream()
+                .anyMatch(step -> step instanceof WalkStep.BreakCall call && call.restartsCaller())
+        : next.isAction() || !has(next.fault().target());
   }
 
   static Question questionOf(Report pass) {

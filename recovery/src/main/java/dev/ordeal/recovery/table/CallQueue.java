@@ -130,7 +130,7 @@ final class CallQueue {
     return looks.evidence(
         "a broken call in",
         questions.stream()
-            .filter(each -> attempt(each).wasBroken())
+            .filter(each -> each.hasBegun() && attempt(each, Set.of()).wasBroken())
             .map(CallQueue::stepOf)
             .toList(),
         unblocked().map(CallQueue::stepOf));
@@ -204,16 +204,19 @@ final class CallQueue {
   }
 
   /** After a stuck stack or a lost item, each further call of those services would wait as long. */
+  private Set<String> blockedPairs() {
+    return questions.stream()
+        .filter(each -> each.hasBegun() && !each.isSettledAs(Outcome::isPass))
+        .filter(each ->
+            each.report(Kind.SHARED)
+                .map(look -> takesLong(look.result()))
+                .orElse(each.isSuspected()))
+        .map(each -> each.fault().target())
+        .collect(Collectors.toSet());
+  }
+
   private Stream<Question> unblocked() {
-    Set<String> blocked =
-        questions.stream()
-            .filter(each -> each.hasBegun() && !each.isSettledAs(Outcome::isPass))
-            .filter(each ->
-                each.report(Kind.SHARED)
-                    .map(look -> takesLong(look.result()))
-                    .orElse(each.isSuspected()))
-            .map(each -> each.fault().target())
-            .collect(Collectors.toSet());
+    Set<String> blocked = blockedPairs();
     return questions.stream()
         .filter(each -> !each.hasBegun() && !blocked.contains(each.fault().target()));
   }
@@ -336,12 +339,13 @@ final class CallQueue {
 
   /** Returns each call with what breaking it has done so far. */
   List<CallRow> rows() {
+    Set<String> blocked = blockedPairs();
     Map<Call, List<CallRow.Attempt>> byCall =
         questions.stream()
             .collect(
                 Collectors.groupingBy(
                     each -> stepOf(each).call(),
-                    Collectors.mapping(CallQueue::attempt, Collectors.toList())));
+                    Collectors.mapping(each -> attempt(each, blocked), Collectors.toList())));
     return entries.orElse(List.of()).stream()
         .map(entry ->
             new CallRow(
@@ -357,7 +361,8 @@ final class CallQueue {
         .toList();
   }
 
-  private static CallRow.Attempt attempt(Question call) {
+  /** Another call of a blocked pair accounts for what its batch was suspected of. */
+  private static CallRow.Attempt attempt(Question call, Set<String> blocked) {
     CallFault way = stepOf(call).way();
     Optional<String> suspicion =
         call.report(Kind.SHARED)
@@ -366,7 +371,9 @@ final class CallQueue {
             .map(Diagnosis::title)
             .or(call::evidence);
     if (call.answer().isEmpty()) {
-      suspicion = suspicion.or(call::forgottenSuspicion);
+      suspicion =
+          suspicion.or(() ->
+              call.forgottenSuspicion().filter(any -> !blocked.contains(call.fault().target())));
       return new CallRow.Attempt(
           way,
           suspicion.isPresent() ? CallRow.State.SUSPECTED : CallRow.State.LEFT_OUT,

@@ -36,6 +36,7 @@ final class Controls {
 
   private int wantedRuns;
   private boolean isRunning;
+  private boolean hasTraffic = true;
 
   /** How many of those runs the result of each trial needs. */
   private final Map<Job, Integer> upheldAt = new HashMap<>();
@@ -69,6 +70,11 @@ final class Controls {
 
   void setRunning(boolean isControlCopyBusy) {
     isRunning = isControlCopyBusy;
+  }
+
+  /** Hears that the copy without faults sends no traffic, and so is no control for a cell. */
+  void loseTraffic() {
+    hasTraffic = false;
   }
 
   /** Asks the copy without faults for a run that begins from now on. */
@@ -138,7 +144,7 @@ final class Controls {
       jobs.add(new Job.OneRun());
     }
     // Single runs of the tests say nothing of items.
-    if ((!hasControlCopy || watch.items() > 0)
+    if ((!hasControlCopy || watch.items() > 0 || !(hasTraffic || trial.job().isOfCalls()))
         && passed.stream().noneMatch(each -> each.covers(watch))) {
       jobs.add(new Job.Control(watch));
     }

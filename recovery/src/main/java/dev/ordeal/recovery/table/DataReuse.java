@@ -13,6 +13,9 @@ final class DataReuse {
   /** A shorter start would cost more to stop, copy and repeat than all further copies save. */
   private static final long LONG_START_NANOS = 20_000_000_000L;
 
+  /** A copy whose flows spare runs would find something while it is stopped and started again. */
+  private static final long LONG_START_WITH_FLOWS_NANOS = 3 * LONG_START_NANOS;
+
   private enum State {
     UNDECIDED,
     TAKING,
@@ -46,10 +49,13 @@ final class DataReuse {
   }
 
   /** Hears that the first copy of a table has started, in this time since its launch. */
-  void started(Setup setup, Baseline baseline, long nanos) {
+  void started(Setup setup, Baseline baseline, long nanos, boolean sparesRuns) {
     // The items of the first copy would count as doubled in all others.
     boolean hasItems = setup.stack().suite().flatMap(TestSuite::items).isPresent();
-    if (state == State.UNDECIDED && nanos >= LONG_START_NANOS && !hasItems && !setup.isAlone()) {
+    if (state == State.UNDECIDED
+        && nanos >= (sparesRuns ? LONG_START_WITH_FLOWS_NANOS : LONG_START_NANOS)
+        && !hasItems
+        && !setup.isAlone()) {
       state = State.TAKING;
       fresh = Optional.of(baseline);
       freshNanos = nanos;

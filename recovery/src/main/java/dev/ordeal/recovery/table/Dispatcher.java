@@ -4,6 +4,7 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.recovery.Patience;
 import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.recovery.table.Job.Kind;
+import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import dev.ordeal.runner.cells.ServiceFault;
 import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
  *
  * <p>With room for several copies, the first gets no fault. It runs the tests beside the others,
  * and no failure counts unless they pass there. A further one takes first looks at the calls, and
- * another at overlapping requests.
+ * another at overlapping requests. Where the tests are slow, the first copy takes the overlaps
+ * itself, which are no faults, and so has findings before any other has started.
  */
 final class Dispatcher {
   /** With fewer copies, the calls come after the cells. */
@@ -72,6 +74,7 @@ final class Dispatcher {
   private long runNanos;
   private boolean sparesRuns;
   private boolean hadSeveral;
+  private boolean hasStartedFurther;
   private boolean hasAnyStarted;
   private boolean hasBegunFault;
   private boolean isStopped;
@@ -311,6 +314,11 @@ final class Dispatcher {
     return copies.stream().anyMatch(each -> each.job().filter(which).isPresent());
   }
 
+  /** An overlap may have spoiled the first copy. */
+  private boolean hasControlCopy() {
+    return isSeveral() && controlCopy.filter(each -> each.state() != Copy.State.ENDING).isPresent();
+  }
+
   boolean isControl(Copy copy) {
     return controlCopy.equals(Optional.of(copy));
   }
@@ -336,7 +344,11 @@ final class Dispatcher {
       return Optional.empty();
     }
     hasAnyStarted = true;
-    if (copy.state() == Copy.State.STARTING && !isControl(copy) && hadSeveral && !sparesRuns) {
+    if (copy.state() == Copy.State.STARTING
+        && !isControl(copy)
+        && hadSeveral
+        && !(sparesRuns && hasStartedFurther)) {
+      hasStartedFurther = true;
       controls().wantRun(); // Its set-up may have changed what the tests keep on the host.
     }
     copy.begin(Optional.empty());
@@ -344,6 +356,16 @@ final class Dispatcher {
     if (isControl(copy) && (copy.isFresh() || (hadSeveral && controls().needsRun()))) {
       controls().setRunning(true);
       copy.begin(Optional.of(copy.isFresh() ? new Job.Control(firstControl) : new Job.OneRun()));
+    } else if (isControl(copy)
+        && isSeveral()
+        && sparesRuns
+        && overlaps.hasWork()
+        && !copy.batch.isDue(nowNanos, runNanos)) {
+      overlapper = Optional.of(copy);
+      controls().loseTraffic();
+      begin(copy, overlaps.take());
+    } else if (isControl(copy) && !copy.batch.isEmpty()) {
+      copy.begin(Optional.of(new Job.RunTests()));
     } else if (!isControl(copy) || !isSeveral() || isComplete()) {
       controlCopy = controlCopy.filter(each -> !each.equals(copy));
       chooseOrRunTests(copy).ifPresentOrElse(job -> begin(copy, job), copy::end);
@@ -351,15 +373,11 @@ final class Dispatcher {
     return copy.job();
   }
 
-  /** The tests also run before a copy ends, and before a job after which it cannot go on. */
+  /** The tests also run before a copy with a batch ends. */
   private Optional<Job> chooseOrRunTests(Copy copy) {
     Optional<Job> next = copy.batch.isDue(nowNanos, runNanos) ? Optional.empty() : choose(copy);
-    boolean endsBatch =
-        next.stream()
-            .allMatch(job ->
-                job instanceof Job.StopAll
-                    || (job instanceof Job.Trial trial && trial.question().isAction()));
-    return endsBatch && !copy.batch.isEmpty() ? Optional.of(new Job.RunTests()) : next;
+    return next.filter(job -> !copy.batch.endsBefore(job))
+        .or(() -> Optional.of(new Job.RunTests()).filter(any -> !copy.batch.isEmpty()));
   }
 
   private Optional<Job> choose(Copy copy) {
@@ -398,7 +416,11 @@ final class Dispatcher {
     return planner
         .waitingForCopy()
         .filter(cell -> !copy.hasHadCalls() && (copy.isFresh() || !planner.isInDoubt(cell)))
-        .min(Comparator.comparing(planner::isInDoubt))
+        .min(
+            Comparator.comparing(planner::isInDoubt)
+                .thenComparing(cell ->
+                    !(copy.batch.has(cell.fault().target())
+                        && cell.fault().cell().orElseThrow().fault().isMain())))
         .<Job>map(cell ->
             cell.trial(
                 copy.isFresh() && (isSeveral() || planner.isInDoubt(cell))
@@ -417,10 +439,20 @@ final class Dispatcher {
   /** Returns the jobs that need a fresh copy and have not begun, the most urgent first. */
   private List<Job> forFreshCopies() {
     List<Job> jobs = new ArrayList<>();
-    planner.repeats().filter(trial -> !trial.startsItsCopy()).forEach(jobs::add);
+    // The harm of an overlap has been shown already, and each repeat would cost the main faults a
+    // copy.
+    boolean overlapsWait =
+        sparesRuns
+            && planner
+                .waitingForCopy()
+                .anyMatch(cell -> cell.fault().cell().orElseThrow().fault().isMain());
+    planner
+        .repeats()
+        .filter(trial -> !trial.startsItsCopy() && !(overlapsWait && trial.isOverlap()))
+        .forEach(jobs::add);
     planner
         .proofs()
-        .flatMap(proof -> controls().missing(proof, isSeveral()).stream())
+        .flatMap(proof -> controls().missing(proof, hasControlCopy()).stream())
         .filter(job -> job instanceof Job.Control && !runs(Job.Control.class::isInstance))
         .limit(1)
         .forEach(jobs::add);
@@ -495,12 +527,16 @@ final class Dispatcher {
     }
     if (joinsBatch) {
       copy.batch.add(report, nowNanos);
-    } else if (report.job() instanceof Job.RunTests) {
+    } else if (report.job() instanceof Job.RunTests || report.job() instanceof Job.OneRun) {
       judge(copy.batch.take(), report);
     } else {
       planner.learn(report);
+      if (report.outcome() == Outcome.BROKEN) {
+        // Its restarts may have repaired what the batch had done.
+        planner.narrowDown(copy.batch.take(), Optional.empty());
+      }
     }
-    planner.settle(isSeveral());
+    planner.settle(hasControlCopy());
     copies.stream()
         .filter(each ->
             each.trial().filter(trial -> !trial.question().isOpen()).isPresent()

@@ -340,7 +340,7 @@ public final class TableMachine {
       planner.controls().started(own);
       results.started(own, setup);
       if (present.proof.isEmpty()) {
-        data.started(setup, own, copy.readyNanos);
+        data.started(setup, own, copy.readyNanos, lessons.filter(Lessons::sparesRuns).isPresent());
         measure();
       }
     }

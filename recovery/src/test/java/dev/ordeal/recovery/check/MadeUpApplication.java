@@ -84,6 +84,10 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private final List<Containers.LogEntry> log = new ArrayList<>();
   private boolean isRelapsing;
   private boolean isLocked;
+  private boolean hasHiddenDamage;
+  private boolean hasForeignWrite;
+  private long countsUntilNanos;
+  private long longestHangNanos;
   private boolean isTorn;
   private long rewrittenNanos;
   private Optional<Long> killedInWriteNanos = Optional.empty();
@@ -136,6 +140,28 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     return shop;
   }
 
+  int runs() {
+    return runs;
+  }
+
+  /** Returns how long the longest run of the tests has hung before it was killed. */
+  long longestHangNanos() {
+    return longestHangNanos;
+  }
+
+  /** Returns whether a write of Ordeal has come while tests that count records were running. */
+  boolean hasForeignWrite() {
+    return hasForeignWrite;
+  }
+
+  boolean letsTestsHang() {
+    return isLocked && stack.is(Trait.HANGS_AT_FIRST_START);
+  }
+
+  void killedAfter(long nanos) {
+    longestHangNanos = Math.max(longestHangNanos, nanos);
+  }
+
   void lock() {
     isLocked = true;
   }
@@ -151,6 +177,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       hasLeftovers &= !stack.is(Trait.TESTS_LEAVE_STATE);
       hasExited = false;
       isRelapsing = false;
+      hasHiddenDamage = false;
       leaked = 0;
       starts++;
       killedInWriteNanos =
@@ -164,6 +191,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
         storedAtNanos.clear();
       }
       hasExited |= stack.is(Trait.CRASHES_AND_HANGS) && isKill;
+      hasHiddenDamage |= stack.is(Trait.HIDES_DAMAGE_OF_KILL) && isKill;
       isRelapsing |= stack.is(Trait.KEEPS_RELAPSING) && isKill;
       if (isKill && stack.is(Trait.LOSES_ITEMS)) {
         items.remove(items.size() - 1);
@@ -216,6 +244,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       return;
     }
     runs++;
+    countsUntilNanos = down.isEmpty() && serves() ? clock.now() + stack.run().toNanos() : 0;
     hasRetried = false;
     List<Step> steps = new ArrayList<>();
     for (String kind : List.of("likes", "views", "orders").subList(3 - stack.kinds(), 3)) {
@@ -239,6 +268,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
       boolean isAmiss =
           isDown("cache")
               || hasRetried
+              || hasHiddenDamage
               || clock.now() < backlogUntilNanos - 20 * SECOND
               || (isRelapsing && runs % 3 == 0);
       then.accept(Optional.of("the page took too long").filter(any -> isAmiss));
@@ -331,7 +361,13 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     } else if (line.startsWith("PUT")) {
       return isLocked ? "409 locked" : store(path);
     } else if (call("GET") != Fate.ANSWERED) {
+      hasHiddenDamage |= stack.is(Trait.HIDES_DAMAGE_OF_CALL);
       return "503 unavailable";
+    }
+    if (stack.is(Trait.MOVES_ON_BY_ITSELF) && storedAtNanos.containsKey(path)) {
+      return "200 the record is "
+          + (clock.now() - storedAtNanos.get(path) < 2 * SECOND ? "new " : "old ")
+          + path;
     }
     return storedAtNanos.getOrDefault(path, Long.MAX_VALUE) <= clock.now()
         ? "200 record " + path
@@ -340,6 +376,10 @@ final class MadeUpApplication implements CallTaps, RequestSender {
 
   private String store(String path) {
     Fate fate = call("SET");
+    if (fate != Fate.ANSWERED && stack.is(Trait.MOVES_ON_BY_ITSELF)) {
+      storedAtNanos.put(path, clock.now() - 2 * SECOND);
+      return "201 stored";
+    }
     if (fate != Fate.NEVER_ARRIVED || stack.is(Trait.SLOW_RETRY)) {
       storedAtNanos.putIfAbsent(path, clock.now());
     }
@@ -353,7 +393,13 @@ final class MadeUpApplication implements CallTaps, RequestSender {
         || (stack.is(Trait.LOSES_WRITE) && !path.startsWith("/orders"))) {
       storedAtNanos.putIfAbsent(path, clock.now() + 6 * SECOND);
     }
-    return stack.trait().isAnyOf(Trait.SLOW_RETRY, Trait.LATE_WRITES, Trait.LOSES_WRITE)
+    return stack
+                .trait()
+                .isAnyOf(
+                    Trait.SLOW_RETRY,
+                    Trait.LATE_WRITES,
+                    Trait.LOSES_WRITE,
+                    Trait.LOSES_WRITE_OF_FLOW)
             || (stack.is(Trait.LOSES_WRITE_ONCE)
                 && fate == Fate.NEVER_ARRIVED
                 && !hasLostWrite.getAndSet(true))
@@ -432,6 +478,10 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     }
     if (!isRefused && line.startsWith("PUT")) {
       rewrittenNanos = clock.now();
+      hasForeignWrite |=
+          clock.now() < countsUntilNanos
+              && clock.now() > readyNanos + 30 * SECOND
+              && down.isEmpty();
     }
     Consumer<String> then =
         answer -> {

@@ -1,5 +1,6 @@
 package dev.ordeal.recovery.check;
 
+import com.github.dockerjava.api.model.Container;
 import dev.ordeal.environments.CallTaps;
 import dev.ordeal.environments.Containers;
 import dev.ordeal.environments.InterruptedStart;
@@ -8,6 +9,7 @@ import dev.ordeal.environments.egress.Egress;
 import dev.ordeal.harness.target.ServicesTarget.Service;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.recovery.check.MadeUpStack.Trait;
+import dev.ordeal.simulator.linux.Execution;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -53,6 +55,7 @@ final class MadeUpContainers implements Containers {
   /** Returns a command that ends some time after its work has called back with its error. */
   private Execution ending(Consumer<Consumer<Optional<String>>> work, String output, long nanos) {
     CompletableFuture<Exit> exit = new CompletableFuture<>();
+    long beganNanos = loop.now();
     work.accept(error ->
         loop.schedule(
             loop.now() + nanos,
@@ -68,12 +71,17 @@ final class MadeUpContainers implements Containers {
       }
 
       @Override
-      public void kill() {}
+      public void kill() {
+        application.killedAfter(loop.now() - beganNanos);
+      }
     };
   }
 
   @Override
   public Execution runOnHost(List<String> command) {
+    if (application.letsTestsHang()) {
+      return ending(never -> {}, "", 0);
+    }
     return stack.is(Trait.STATE_ON_HOST) && !hasStateOnHost.getAsBoolean()
         ? ending(Optional.of("the token is unknown"), "", stack.run().toNanos())
         : ending(application::runTests, "", stack.run().toNanos());
@@ -128,7 +136,8 @@ final class MadeUpContainers implements Containers {
   @Override
   public InterruptedStart interruptStart(String service, int call) {
     Optional<Long> killed = Optional.of(loop.now()).filter(any -> call <= CALLS_AT_START);
-    if (stack.is(Trait.LOCKED_AT_FIRST_START) && call == 24) {
+    if (stack.trait().isAnyOf(Trait.LOCKED_AT_FIRST_START, Trait.HANGS_AT_FIRST_START)
+        && call == 24) {
       application.lock();
     }
     return new InterruptedStart() {

@@ -17,6 +17,7 @@ import dev.ordeal.recovery.table.CopyWork;
 import dev.ordeal.runner.phases.Recorder;
 import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.workload.settings.Settings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -235,5 +236,20 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
   @Override
   public int effective() {
     return effective;
+  }
+
+  /**
+   * What the tests have met on a copy.
+   *
+   * @param longestHang how long a run has lasted that had to be killed
+   * @param hasForeignWrite whether Ordeal has written during a run, while the stack worked
+   */
+  public record TestRecord(int runs, Duration longestHang, boolean hasForeignWrite) {}
+
+  public TestRecord testRecord() {
+    return new TestRecord(
+        application.runs(),
+        Duration.ofNanos(application.longestHangNanos()),
+        application.hasForeignWrite());
   }
 }

@@ -93,6 +93,18 @@ public record MadeUpStack(
     /** It confirms and loses a write whose call is broken, but only once in a search. */
     LOSES_WRITE_ONCE(Truth.UNCONFIRMED),
     FLAKY_TESTS(Truth.FLAKY),
+    /** Its tests take several seconds, and fail if anybody else writes meanwhile. */
+    SLOW_TESTS_THAT_COUNT(Truth.SOUND),
+    /** After a kill of db, its slow tests fail until api restarts. All their requests work. */
+    HIDES_DAMAGE_OF_KILL(Truth.FAILS),
+    /** The same after the call of a read is broken. */
+    HIDES_DAMAGE_OF_CALL(Truth.FAILS),
+    /** Its tests are slow, and it confirms a write whose call is broken and loses it. */
+    LOSES_WRITE_OF_FLOW(Truth.FAILS),
+    /** Its tests are slow. A record is "new" for a moment, or not at all after a broken call. */
+    MOVES_ON_BY_ITSELF(Truth.SOUND),
+    /** An interrupted first start leaves its tests waiting for ever. */
+    HANGS_AT_FIRST_START(Truth.FAILS),
     /** A {@link MadeUpShop} without a flaw. */
     SHOP(Truth.SOUND),
     /** It refuses all requests for a while after a call has got 503. */
@@ -136,6 +148,10 @@ public record MadeUpStack(
       return compareTo(SHOP) >= 0 && !isOfRaces();
     }
 
+    public boolean hasSlowTests() {
+      return compareTo(SLOW_TESTS_THAT_COUNT) >= 0 && compareTo(MOVES_ON_BY_ITSELF) <= 0;
+    }
+
     boolean isOfRaces() {
       return compareTo(LOCKS_ROWS) >= 0;
     }
@@ -152,26 +168,30 @@ public record MadeUpStack(
     return new MadeUpStack(
         seed,
         trait,
-        trait == Trait.UNREACHED_SERVICE || (random.nextInt(4) == 0 && !trait.isOfShop()),
+        trait == Trait.UNREACHED_SERVICE
+            || (random.nextInt(4) == 0 && !trait.isOfShop() && !trait.hasSlowTests()),
         trait.isAnyOf(Trait.LOSES_WRITE, Trait.LEAKS_SLOWLY) ? 3 : 1 + random.nextInt(2),
-        trait == Trait.LOCKED_AT_FIRST_START || random.nextInt(3) == 0,
+        trait.isAnyOf(Trait.LOCKED_AT_FIRST_START, Trait.HANGS_AT_FIRST_START)
+            || random.nextInt(3) == 0,
         trait.isAnyOf(Trait.LOSES_ITEMS, Trait.DOUBLES_ITEMS, Trait.ENDS_LOGINS),
         trait.isAnyOf(
                 Trait.KEEPS_NO_DATA,
                 Trait.ENDS_LOGINS,
                 Trait.BACKLOG,
                 Trait.UNREACHED_SERVICE,
-                Trait.TORN_BY_OUTAGE)
-            || (random.nextInt(25) == 0 && !trait.isOfShop()),
+                Trait.TORN_BY_OUTAGE,
+                Trait.SLOW_TESTS_THAT_COUNT,
+                Trait.HIDES_DAMAGE_OF_KILL)
+            || (random.nextInt(25) == 0 && !trait.isOfShop() && trait.truth() != Truth.NO_VERDICT),
         Duration.ofMillis(
             trait.isAnyOf(Trait.FLAKY_TESTS, Trait.LEAKS_SLOWLY)
                     || trait.isOfRaces()
                     || trait.isOfShop()
                 ? random.nextInt(50, 500)
-                : 50L << random.nextInt(8)),
+                : trait.hasSlowTests() ? random.nextInt(4_000, 12_000) : 50L << random.nextInt(8)),
         Duration.ofSeconds(
             trait.isAnyOf(Trait.SLOW_TO_START, Trait.DATA_NAMES_ITS_COPY)
-                ? random.nextInt(10, 28)
+                ? random.nextInt(15, 28)
                 : random.nextInt(3)),
         trait == Trait.RECOVERS_LATE
             ? limit.plusSeconds(random.nextInt(15, 30))

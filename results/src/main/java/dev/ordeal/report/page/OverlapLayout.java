@@ -58,7 +58,7 @@ final class OverlapLayout {
         List.of(
             new Diagram.Lane("copy", "", COPY),
             new Diagram.Lane("its calls", "", COPY + LANE),
-            new Diagram.Lane("tests", "", TESTS),
+            new Diagram.Lane("flow", "", TESTS),
             new Diagram.Lane("calls", "", TESTS + LANE)),
         bars,
         "",

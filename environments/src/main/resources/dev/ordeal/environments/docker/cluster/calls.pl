@@ -239,7 +239,7 @@ sub learn_from_reply {
     my ($unknown, $preparing) = delete @$it{qw(unknown preparing)};
     remember($it, $1, $preparing) if defined $preparing && $data =~ /\A...\x01\0(....)/s;
     remember($it, $unknown, $1 // '')
-        if defined $unknown && $data =~ /\A2\0{3}\4(?:n\0{3}\4)?(?:I\0{3}\4|C\0{3}.(BEGIN|COMMIT|ROLLBACK)\0)/s;
+        if defined $unknown && $data =~ /\A2\0{3}\x04(?:n\0{3}\x04)?(?:I\0{3}\x04|C\0{3}.(BEGIN|COMMIT|ROLLBACK)\0)/s;
 }
 
 sub from_client {
