@@ -37,7 +37,7 @@ sub obey {
   } elsif ($verb eq 'close') {
     close_connection($id);
   } elsif (my $connection = $connections{$id}) {
-    $verb eq 'data' ? ($connection->{unsent} .= pack 'H*', $word) : ($connection->{is_to_shut} = $connection->{is_sent_whole} = 1);
+    $verb eq 'data' ? ($connection->{unsent} .= pack 'H*', $word // '') : ($connection->{is_to_shut} = $connection->{is_sent_whole} = 1);
   }
 }
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Names a call by its first bytes. A name is stored, and so must hold no value: it has only a verb
- * from the lists here, with the table of an SQL statement or the constant parts of an HTTP path.
- * Any other call has an empty name. Thread-safe.
+ * from the lists here, with the table of an SQL statement, the constant parts of an HTTP path, or a
+ * method of gRPC. Any other call has an empty name. Thread-safe.
  */
 public final class CallNames {
   /** What a call is likely to do. */
@@ -41,6 +41,9 @@ public final class CallNames {
     /** Returns the kind of a name. */
     public static Kind of(String name) {
       String verb = name.split(" ", 2)[0];
+      if (verb.equals("gRPC")) {
+        return READING_METHOD.matcher(name).matches() ? OTHER : WRITE;
+      }
       return Stream.of(values()).filter(each -> verb.matches(each.verbs)).findFirst().orElse(OTHER);
     }
   }
@@ -70,7 +73,15 @@ public final class CallNames {
    */
   private static final Pattern HTTP_2 =
       Pattern.compile(
-          "(?s)^(?:PRI \\* HTTP/2|\\x00[\\x00-\\x40].(?:[\\x00\\x01].\\x00\\x00.[^\\x00]|[\\x04\\x06\\x08][\\x00\\x01]\\x00\\x00))");
+          "(?s)^(?:PRI \\* HTTP/2|HTTP/2 |\\x00[\\x00-\\x40].(?:[\\x00\\x01].\\x00\\x00.[^\\x00]|[\\x04\\x06\\x08][\\x00\\x01]\\x00\\x00))");
+
+  /** The taps report the path of a request in HTTP/2, whose headers are packed. */
+  private static final Pattern GRPC =
+      Pattern.compile(
+          "HTTP/2 /(?:[a-z][\\w]*+\\.)*+([A-Z][A-Za-z]{0,60}+\\d?/[A-Za-z_]{1,60}+\\d?)");
+
+  private static final Pattern READING_METHOD =
+      Pattern.compile("(?i)gRPC \\w++/(?:get|list|search|find|query|read|check|watch).*");
 
   /** The byte before a statement is often its length, which can look like a letter. */
   private static final Pattern VERB =
@@ -113,7 +124,7 @@ public final class CallNames {
   }
 
   static boolean mayBlock(String name) {
-    return name.matches("|B[LRZ]\\w+|XREAD\\w*");
+    return name.matches("|gRPC .+|B[LRZ]\\w+|XREAD\\w*");
   }
 
   /**
@@ -130,7 +141,7 @@ public final class CallNames {
 
   /** Returns whether a call that is not in plain HTTP may fetch data to keep. */
   static boolean mayFetch(String name) {
-    return name.matches("|SELECT .+|FIND|[HM]?GET|HMGET|HGETALL|SMEMBERS");
+    return name.matches("|gRPC .+|SELECT .+|FIND|[HM]?GET|HMGET|HGETALL|SMEMBERS");
   }
 
   static boolean isHttp(byte[] beginning) {
@@ -149,6 +160,10 @@ public final class CallNames {
           .limit(MOST_SEGMENTS)
           .map(this::segment)
           .collect(Collectors.joining("/", request.group(1) + " /", ""));
+    }
+    Matcher method = GRPC.matcher(text);
+    if (method.matches() && isPublic(method.group(1))) {
+      return "gRPC " + method.group(1);
     }
     return TLS_RECORD.matcher(text).find() || HTTP_2.matcher(text).find()
         ? ""

@@ -162,7 +162,15 @@ final class FlowSource {
 
   private Optional<String> learn() {
     lessons = Optional.empty();
-    Optional<String> obstacle = record().or(() -> open(passed.getLast()));
+    Optional<String> obstacle =
+        recorder
+            .orElseThrow()
+            .attach()
+            .map("Ordeal cannot see their requests: "::concat)
+            .or(() -> passed.isEmpty() ? Optional.empty() : open(passed.getLast()))
+            .or(this::record)
+            .or(() -> open(passed.getLast()));
+    isRecording = false;
     if (obstacle.isEmpty()) {
       FlowTrials trials =
           new FlowTrials(new Learner(passed.get(1), passed.get(2)), users, client());
@@ -181,19 +189,15 @@ final class FlowSource {
   }
 
   private Optional<String> record() {
-    Optional<String> problem = recorder.orElseThrow().attach();
-    isRecording = problem.isEmpty();
-    for (int count = 1; count <= MOST_RUNS && isRecording && passed.size() < RUNS; count++) {
+    isRecording = true;
+    for (int count = 1; count <= MOST_RUNS && passed.size() < RUNS; count++) {
       prepareRun();
       Observation run = runs.run(Urgency.USUAL, this::runBegins);
       ran(run);
       failedRun = Optional.of(run).filter(any -> !run.isGood()).or(() -> failedRun);
     }
-    isRecording = false;
     failedRun = failedRun.filter(any -> passed.size() < RUNS);
-    return problem
-        .map("Ordeal cannot see their requests: "::concat)
-        .or(() -> failedRun.map(any -> "they did not pass three times in a row"));
+    return failedRun.map(any -> "they did not pass three times in a row");
   }
 
   private Optional<String> open(RecordedRun run) {

@@ -10,7 +10,6 @@ import dev.ordeal.recovery.flows.FlowRun;
 import dev.ordeal.runner.cells.RecoveryResult;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
  * Sends flows to see whether a stack works, where its tests are too slow to ask again and again.
@@ -19,6 +18,9 @@ import java.util.function.BiConsumer;
 final class FlowWatch {
   private static final long SECOND = 1_000_000_000L;
   private static final long LONGEST_DELAY_NANOS = 60 * SECOND;
+
+  /** A rule that has decided. */
+  record Judged(RecoveryRule rule, RecoveryResult result) {}
 
   private final RunningCopy copy;
   private final TestRuns runs;
@@ -57,13 +59,12 @@ final class FlowWatch {
   /**
    * Follows a rule, and returns its pass if the flows work by some time and keep working.
    *
-   * @param heard hears each round that the rule has got, and what the rule has said to it
    * @param crashes gets the services that have crashed meanwhile
    */
-  Optional<RecoveryResult> follow(
+  Optional<Judged> follow(
       RecoveryRule rule,
       long untilNanos,
-      BiConsumer<Observation, Rule.Next> heard,
+      RecoveryEvidence evidence,
       List<Observation.Exit> crashes) {
     rule.hearFlows();
     for (boolean hasWorked = false; ; ) {
@@ -78,10 +79,10 @@ final class FlowWatch {
       }
       hasWorked |= round.isGood();
       Rule.Next next = rule.after(round);
-      heard.accept(round, next);
+      evidence.observed(rule, round, next);
       if (!(next instanceof Rule.RunAt later)) {
         return next instanceof Rule.Done(RecoveryResult result) && result.outcome().isPass()
-            ? Optional.of(result)
+            ? Optional.of(new Judged(rule, result))
             : Optional.empty();
       }
       copy.sleepUntil(later.nanos());

@@ -1,5 +1,7 @@
 package dev.ordeal.recovery.check;
 
+import dev.ordeal.environments.CallTaps;
+import dev.ordeal.environments.RequestSender;
 import dev.ordeal.recovery.RunningCopy;
 import dev.ordeal.recovery.calls.Answer;
 import dev.ordeal.recovery.calls.Exchange;
@@ -78,8 +80,16 @@ final class OverlapRun implements Client {
 
   /** Takes an overlap, and returns whether the copy was held. */
   boolean overlap(WalkStep.Overlap step) {
-    boolean isMet =
-        stopBefore(step.from()) && sendCopy(step.request(), SECOND + patienceNanos(step.request()));
+    boolean isMet = stopBefore(step.from());
+    if (isMet) {
+      // A service with one worker waits on a silent connection, and could overlap nothing.
+      Optional<RequestSender.Sent> silent =
+          recorder
+              .resender()
+              .send(user.request(now()).with(new byte[0], now()), new CallTaps.Observer() {});
+      isMet = sendCopy(step.request(), SECOND + patienceNanos(step.request()));
+      silent.ifPresent(RequestSender.Sent::end);
+    }
     if (isMet) {
       stopAfter(step.until());
     }
@@ -140,7 +150,7 @@ final class OverlapRun implements Client {
             && !taken.answer().orElseThrow().body().matches("(?s)\\s*+[{\\[<].*"));
   }
 
-  /** Returns whether the service has left the copy alone while it waited for another request. */
+  /** Returns whether the service has left the copy alone while it waited on another connection. */
   boolean isCopyQueued() {
     return isCopyQueued;
   }

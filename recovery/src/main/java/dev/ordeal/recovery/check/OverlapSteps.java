@@ -153,7 +153,8 @@ final class OverlapSteps {
       }
       if (wasCopyQueued) {
         return without(
-            OverlapFate.QUEUED, "The service did not begin with the copy before its original.");
+            OverlapFate.QUEUED,
+            "The service did not begin with the copy while another connection was open.");
       }
       return first.map(this::judge).orElseGet(() -> notMet(map));
     } catch (Spoiled e) {

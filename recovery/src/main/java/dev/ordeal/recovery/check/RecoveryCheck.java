@@ -343,18 +343,15 @@ final class RecoveryCheck {
 
   /** Items come first and alone, since the tests are not to blame for a backlog. */
   private RecoveryResult watch(WalkStep.WatchSuite step, boolean isBrief) {
+    // The runs that have taught the flows count as a part of the first watch.
     boolean runsOnce = leavesTestsForLater() && step.equals(WalkStep.WatchSuite.USUAL);
-    if (!isBrief && !runsOnce) {
-      source.beginUntapped();
-    }
     if (runsOnce) {
-      // The runs that have taught the flows count as a part of the watch.
-      long watchedNanos = flows.areOwn() ? 4 * runs.baseline().runNanos() : 0;
-      if (watchedNanos >= RecoveryResult.WATCH_NANOS && runs.newExits().isEmpty()) {
-        return judge(
-            RecoveryResult.of(Outcome.RECOVERED, "The tests passed 4 times without any fault."));
+      copy.sleepUntil(runs.firstPassNanos() + RecoveryResult.WATCH_NANOS);
+    } else if (!isBrief) {
+      source.beginUntapped();
+      if (!step.equals(WalkStep.WatchSuite.USUAL)) {
+        traffic.surge(); // The control of a fault must bear what that fault has met.
       }
-      copy.sleepUntil(copy.now() + RecoveryResult.WATCH_NANOS - watchedNanos);
     }
     if (items.isPresent() && !isBrief) {
       items.get().writeAtLeast(step.items());
@@ -388,33 +385,9 @@ final class RecoveryCheck {
     }
     long endedNanos = copy.faults().changedAtNanos();
     Optional<CallBreaker> call = brokenCall();
-    FlowWatch watch = flowWatch();
-    call.flatMap(CallBreaker::brokenRun).ifPresent(evidence::ranInBrokenCall);
-    List<Observation.Exit> crashes = new ArrayList<>(runs.newExits());
-    long untilNanos = endedNanos + Math.min(limit().toNanos(), runs.baseline().suspicionNanos());
-    Optional<RecoveryRule> ofFlows =
-        Optional.of(recovery(patience, new Baseline(0, runs.baseline().startNanos()), crashes))
-            .filter(any -> leavesTestsForLater() && watch.hasFlows());
-    if (watch.hasFlows()) {
-      coordinator.tell(new CopyEvent.Working("watching whether the flows work"));
-      traffic.faultsEnded(endedNanos);
-    }
-    Optional<RecoveryResult> pass =
-        ofFlows.flatMap(each ->
-            watch.follow(
-                each, untilNanos, (round, next) -> evidence.observed(each, round, next), crashes));
-    RecoveryRule rule =
-        ofFlows
-            .filter(any -> pass.isPresent())
-            .orElseGet(() -> recovery(patience, runs.baseline(), crashes));
-    pass.ifPresent(any -> coordinator.tell(new CopyEvent.AwaitsTests()));
-    RecoveryResult result =
-        pass.orElseGet(() -> {
-          watch.awaitWorking(untilNanos);
-          return follow(
-              rule, patience == Patience.FIRST_LOOK ? Urgency.USUAL : Urgency.HIGH, watch);
-        });
-    call.map(each -> each.examine(result, rule)).ifPresent(evidence::add);
+    FlowWatch.Judged judged = followRecovery(patience);
+    RecoveryResult result = judged.result();
+    call.map(each -> each.examine(result, judged.rule())).ifPresent(evidence::add);
     if (items.isPresent() && result.outcome().isPass()) {
       // The item of a broken call may have been refused, which says nothing of later ones.
       calls.ifPresent(any -> items.get().writeOne());
@@ -427,16 +400,38 @@ final class RecoveryCheck {
                       : limit()));
     }
     traffic.examine(result, endedNanos, limit());
-    if (pass.isEmpty()
-        && result.outcome().isPass()
-        && call.isEmpty()
-        && flowWatch().failure().isPresent()) {
-      traffic.distrust();
-    }
     return judge(result);
   }
 
-  /** Flows show nothing of a fault that they do not reach, or that has interrupted the tests. */
+  /** Lets the flows pass the stack if the tests will run later. Otherwise the tests decide. */
+  private FlowWatch.Judged followRecovery(Patience patience) {
+    FlowWatch watch = flowWatch();
+    brokenCall().flatMap(CallBreaker::brokenRun).ifPresent(evidence::ranInBrokenCall);
+    List<Observation.Exit> crashes = new ArrayList<>(runs.newExits());
+    long endedNanos = copy.faults().changedAtNanos();
+    long untilNanos = endedNanos + Math.min(limit().toNanos(), runs.baseline().suspicionNanos());
+    traffic.faultsEnded(endedNanos);
+    if (watch.hasFlows() && leavesTestsForLater()) {
+      coordinator.tell(new CopyEvent.Working("watching whether the flows work"));
+      RecoveryRule ofFlows =
+          recovery(patience, new Baseline(0, runs.baseline().startNanos()), crashes);
+      Optional<FlowWatch.Judged> pass = watch.follow(ofFlows, untilNanos, evidence, crashes);
+      if (pass.isPresent()) {
+        coordinator.tell(new CopyEvent.AwaitsTests());
+        return pass.get();
+      }
+    }
+    watch.awaitWorking(untilNanos);
+    RecoveryRule rule = recovery(patience, runs.baseline(), crashes);
+    RecoveryResult result =
+        follow(rule, patience == Patience.FIRST_LOOK ? Urgency.USUAL : Urgency.HIGH, watch);
+    if (result.outcome().isPass() && brokenCall().isEmpty() && watch.failure().isPresent()) {
+      traffic.distrust();
+    }
+    return new FlowWatch.Judged(rule, result);
+  }
+
+  /** If the tests have failed during a fault, only they can say when the stack is back. */
   private FlowWatch flowWatch() {
     List<Flow> fit =
         brokenCall()

@@ -46,6 +46,7 @@ final class TestRuns {
 
   private Optional<Baseline> baseline = Optional.empty();
   private long lastRunNanos;
+  private long firstPassNanos = Long.MAX_VALUE;
   private BooleanSupplier isTrafficWriting = () -> false;
   private volatile boolean runsAlone;
 
@@ -234,6 +235,10 @@ final class TestRuns {
       throw NoVerdict.ofUnusableTests(interference.get());
     }
     lastRunNanos = run.endedNanos() - run.beganNanos();
+    firstPassNanos =
+        run.isGood() && setup.isEmpty()
+            ? Math.min(firstPassNanos, run.endedNanos())
+            : firstPassNanos;
     waitedAtStartNanos += baseline.isEmpty() ? run.waitedNanos() : 0;
     return run.with(exits.look());
   }
@@ -259,6 +264,10 @@ final class TestRuns {
                 (name, own) -> Math.max(own, first.startNanos().getOrDefault(name, 0L))));
     baseline = Optional.of(new Baseline(lastRunNanos, startNanos));
     coordinator.tell(new CopyEvent.Started(baseline.get()));
+  }
+
+  long firstPassNanos() {
+    return firstPassNanos;
   }
 
   boolean hasStarted() {

@@ -14,7 +14,8 @@ final class CallRole {
   private CallRole() {}
 
   static boolean reads(Call call) {
-    return READS.matcher(call.name()).matches();
+    return READS.matcher(call.name()).matches()
+        || (call.name().startsWith("gRPC ") && cannotWrite(call));
   }
 
   static boolean cannotWrite(Call call) {

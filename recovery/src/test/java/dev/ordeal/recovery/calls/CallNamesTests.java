@@ -94,6 +94,14 @@ class CallNamesTests {
   }
 
   @Test
+  void a_grpc_call_is_named_by_its_method_and_any_other_path_of_http_2_is_not() {
+    assertThat(name("HTTP/2 /shop.v1.Orders/PlaceOrder")).isEqualTo("gRPC Orders/PlaceOrder");
+    assertThat(CallNames.Kind.of("gRPC Orders/PlaceOrder")).isEqualTo(CallNames.Kind.WRITE);
+    assertThat(CallNames.Kind.of("gRPC Orders/GetOrder")).isEqualTo(CallNames.Kind.OTHER);
+    assertThat(name("HTTP/2 /orders/17?get=secret")).isEmpty();
+  }
+
+  @Test
   void a_word_in_the_body_of_a_grpc_call_is_no_verb() {
     String data = "\0\0\14\0\1\0\0\0\3\0\0\0\0\7\12\5hello";
 

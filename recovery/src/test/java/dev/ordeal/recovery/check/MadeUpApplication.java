@@ -468,6 +468,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   /** Serves one repeated request after the other. Without the taps, these are steady traffic. */
   @Override
   public Optional<Sent> send(String service, int port, byte[] request, Observer observer) {
+    if (request.length == 0) {
+      return Optional.of(() -> {});
+    }
     String text = new String(request, ISO_8859_1);
     String line = text.substring(0, text.indexOf(" HTTP"));
     // The tests of the leaking stack use tokens that are valid only once.

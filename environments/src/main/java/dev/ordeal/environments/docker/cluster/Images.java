@@ -86,7 +86,7 @@ public final class Images {
 
   /** Returns the reference of the image for a node's network; builds it if it does not exist. */
   public String ofNetwork() throws EnvironmentException {
-    return ownImage("network", "network.pl", "calls.pl", "egress.pl");
+    return ownImage("network", "network.pl", "calls.pl", "CallNames.pm", "egress.pl");
   }
 
   /** Returns the reference of the image for the nodes' disks; builds it if it does not exist. */

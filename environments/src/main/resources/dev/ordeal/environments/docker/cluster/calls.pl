@@ -5,6 +5,7 @@
 #
 # A call is what a client sends on a new connection, after a reply, or after a pause in which it has got no
 # reply. The control frames of HTTP/2, such as PING, are neither calls nor replies. DATA is hexadecimal.
+# That of a call is its beginning, or what CallNames.pm puts in its place.
 #
 # It prints:
 #   ready
@@ -23,6 +24,7 @@
 #   end ID                      releases a held reply, or ends a call that was detached
 use strict;
 use warnings;
+use CallNames qw(http_2_path name_of learn_from_reply);
 use IO::Select;
 use POSIX ();
 use Socket qw(:DEFAULT MSG_DONTWAIT);
@@ -38,10 +40,8 @@ my ($FIN, $SYN, $RST, $PSH, $ACK) = (1, 2, 4, 8, 16);
 
 my $QUEUE          = 60_000;
 my $TO_QUEUE       = "-j NFQUEUE --queue-num $QUEUE --queue-bypass";
-my $NAME_BYTES     = 1024;
 my $RECORDED_BYTES = 256 << 10;
 my $HELD_PACKETS   = 100;
-my $MOST_STATEMENTS = 2000;    # of one connection
 my $PAUSE_TICKS    = 3;    # of 10 ms
 my $HTTP_REQUEST   = qr{\A[A-Z]{3,9} (?:/|https?://)};
 my $HTTP_CLOSE     = qr{\A[^\r\n]*HTTP/1\.0|\A(?:[^\r\n]++\r\n)+connection: *close}i;
@@ -193,67 +193,19 @@ sub begins_call {
         && ($it->{syncs} != $syncs || (POSIX::times)[0] - $it->{ticks} >= $PAUSE_TICKS);
 }
 
-# Follows the prepared statements of PostgreSQL. Returns the first statement that a call runs after any BEGIN,
-# as a plain query, or nothing if it binds none.
-sub postgres_statement {
-    my ($it, $data) = @_;
-    my (@run, $binds);
-    for (my $at = 0; substr($data, $at, 5) =~ /\A([BCDEHPQS])(\0...)/s;) {
-        my ($type, $length) = ($1, unpack 'N', $2);
-        last if $length < 4;
-        my ($first, $second) = split /\0/, substr($data, $at + 5, $length - 4) . "\0\0", 3;
-        remember($it, $first, $second) if $type eq 'P';
-        push @run, $first if $type eq 'Q';
-        if ($type eq 'B') {
-            $binds++;
-            push @run, $it->{statements}{$second};
-            $it->{unknown} = $second if @run == 1 && !defined $run[0];
-        }
-        last if ($at += 1 + $length) >= length $data;
-    }
-    return unless $binds;
-    delete $it->{unknown} if @run > 1;
-    shift @run while @run > 1 && ($run[0] // '') =~ /\A(?:BEGIN|SAVEPOINT)/i;
-    return defined $run[0] ? "Q\0\0\0\0$run[0]\0" : "\0" x length $data;
-}
-
-sub remember {
-    my ($it, $name, $statement) = @_;
-    $it->{statements} = {} if keys %{$it->{statements}} >= $MOST_STATEMENTS;
-    $it->{statements}{$name} = substr($statement, 0, $NAME_BYTES);
-}
-
-# Returns the bytes by which a call is named. A prepared statement of PostgreSQL or MySQL gets its SQL.
-sub name_of {
-    my ($it, $data) = @_;
-    delete @$it{qw(unknown preparing)};
-    $it->{preparing} = $1 if $data =~ /\A...\0\x16(.*)/s;
-    return "\0\0\0\0\3$it->{statements}{$1}" if $data =~ /\A...\0\x17(....)/s && $it->{statements}{$1};
-    return substr(postgres_statement($it, $data) // $data, 0, $NAME_BYTES);
-}
-
-# MySQL's reply has the number of a new statement. That of PostgreSQL shows if one that was prepared
-# before this program began is empty or concerns a transaction.
-sub learn_from_reply {
-    my ($it, $data) = @_;
-    my ($unknown, $preparing) = delete @$it{qw(unknown preparing)};
-    remember($it, $1, $preparing) if defined $preparing && $data =~ /\A...\x01\0(....)/s;
-    remember($it, $unknown, $1 // '')
-        if defined $unknown && $data =~ /\A2\0{3}\x04(?:n\0{3}\x04)?(?:I\0{3}\x04|C\0{3}.(BEGIN|COMMIT|ROLLBACK)\0)/s;
-}
-
 sub from_client {
     my ($it, $sequence, $acknowledged, $data) = @_;
     $it->{client_awaits} = $acknowledged;
     return $ACCEPT if $data eq '';
     $data = new_data($it, 'client_sent', $sequence, $data);
     return $ACCEPT if $data eq '' || is_control($data);
+    my $path = http_2_path($it, $data);
     if ($it->{held}) {
         print "sent $it->{id} \n";
         return $ACCEPT;
     }
     if (begins_call($it)) {
-        @$it{qw(name is_asking sent answer)} = (name_of($it, $data), 1, 0, 0);
+        @$it{qw(name is_asking sent answer)} = (defined $path ? "HTTP/2 $path" : name_of($it, $data), 1, 0, 0);
         $it->{decision} = decide($it, $it->{id} ? 'later' : 'first');
     }
     @$it{qw(syncs ticks)} = ($syncs, (POSIX::times)[0]);

@@ -5,5 +5,6 @@ RUN apt-get update -qq \
  && rm -rf /var/lib/apt/lists/*
 COPY network.pl /usr/local/bin/ordeal-network
 COPY calls.pl /usr/local/bin/ordeal-calls
+COPY CallNames.pm /etc/perl/CallNames.pm
 COPY egress.pl /usr/local/bin/ordeal-egress
 RUN chmod 755 /usr/local/bin/ordeal-*
