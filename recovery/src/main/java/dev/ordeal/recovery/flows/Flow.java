@@ -79,7 +79,7 @@ public final class Flow {
     return new Flow(kept, beginning.contains(last.number()) ? Set.of() : beginning);
   }
 
-  /** Returns what it shows of each of its requests in every run, as {@link Answer#pairs}. */
+  /** Returns what it shows of each of its requests in every run, as {@code Answer.pairs}. */
   public Map<Call.Request, Set<String>> constants() {
     return steps.stream()
         .collect(

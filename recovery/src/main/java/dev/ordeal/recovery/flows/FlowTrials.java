@@ -11,9 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.stream.Stream;
@@ -39,7 +39,7 @@ public final class FlowTrials {
    * @param flow it expects only what all of them have got
    * @param failed describes each step that has failed, by its number
    */
-  private record Outcome(Flow flow, SortedMap<Integer, String> failed) {}
+  private record Outcome(Flow flow, NavigableMap<Integer, String> failed) {}
 
   private final Learner learner;
   private final Users users;
@@ -74,7 +74,7 @@ public final class FlowTrials {
     leftOut.putAll(script.harmful());
     Flow whole = besideOthers(working());
     clashing.addAll(script.switches());
-    SortedMap<Integer, Flow> byStep = new TreeMap<>();
+    NavigableMap<Integer, Flow> byStep = new TreeMap<>();
     whole.steps().forEach(step -> byStep.put(step.number(), whole));
     if (whole.steps().size() > SHORT_SUITE) {
       for (List<Integer> story : script.stories()) {
@@ -86,7 +86,7 @@ public final class FlowTrials {
     return flows(byStep, reads);
   }
 
-  private Flows flows(SortedMap<Integer, Flow> byStep, List<Flow> reads) {
+  private Flows flows(NavigableMap<Integer, Flow> byStep, List<Flow> reads) {
     Map<Call.Request, String> reasons = new LinkedHashMap<>(learner.leftOut());
     for (Step step : script.steps()) {
       if (!byStep.containsKey(step.number())) {
@@ -241,7 +241,7 @@ public final class FlowTrials {
    * @param pauseNanos the time between a write and a read
    */
   private Outcome attempt(Flow flow, List<FlowRun> runs, long pauseNanos) {
-    SortedMap<Integer, String> failed = new TreeMap<>();
+    NavigableMap<Integer, String> failed = new TreeMap<>();
     List<Step> steps = new ArrayList<>();
     for (Step step : flow.steps()) {
       if (step.isRead() && !steps.isEmpty() && !steps.getLast().isRead()) {

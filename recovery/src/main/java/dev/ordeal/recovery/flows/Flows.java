@@ -9,9 +9,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param leftOut the requests that have no flow, each with the reason
  */
 public record Flows(
-    SortedMap<Integer, Flow> byStep,
+    NavigableMap<Integer, Flow> byStep,
     Set<Integer> alone,
     List<Flow> recordedReads,
     Map<Call.Request, String> leftOut) {

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,8 +25,8 @@ record Script(List<Step> steps) {
       Pattern.compile("(?is)^\\S++ \\S*passw|^(?:PUT|PATCH) .*passw|(?:new|old|current)[_-]?passw");
 
   /** Returns the numbers of a step and of the earlier ones whose values it needs. */
-  private SortedSet<Integer> withNeeds(Collection<Integer> numbers) {
-    SortedSet<Integer> all = new TreeSet<>(numbers);
+  private NavigableSet<Integer> withNeeds(Collection<Integer> numbers) {
+    NavigableSet<Integer> all = new TreeSet<>(numbers);
     Deque<Integer> open = new ArrayDeque<>(numbers);
     while (!open.isEmpty()) {
       steps.get(open.remove()).uses().map(Variable::step).filter(all::add).forEach(open::add);

@@ -207,7 +207,7 @@ final class RequestStream {
   synchronized Optional<Step> slowestOf(String service) {
     return load.steps()
         .filter(each -> each.route().servers().contains(service) && !isStopped)
-        .max(Comparator.comparing(load::nanosOf));
+        .max(Comparator.comparingLong(load::nanosOf));
   }
 
   /** Returns false if Ordeal has seen that none of the requests leads to a service. */
