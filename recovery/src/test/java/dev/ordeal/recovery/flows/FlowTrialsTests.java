@@ -28,7 +28,7 @@ class FlowTrialsTests {
           BlogSuite::commentsInABrowser);
 
   /** A blog, and what Ordeal has learned from three runs of some of its tests. */
-  private record Learned(MadeUpBlog blog, Flows flows, Runnable tests) {
+  private record Learned(MadeUpBlog blog, Flows flows, Supplier<RecordedRun> tests) {
     static Learned from(long seed, int drawn, List<Consumer<BlogSuite>> further) {
       SplittableRandom random = new SplittableRandom(seed);
       List<Consumer<BlogSuite>> tests = new ArrayList<>(further);
@@ -48,7 +48,7 @@ class FlowTrialsTests {
       return new Learned(
           blog,
           new FlowTrials(learner, new Users(seed + 1), clientOf(blog, runs.get(2))).all(),
-          run::get);
+          run);
     }
 
     Stream<String> leftOut() {
@@ -122,7 +122,7 @@ class FlowTrialsTests {
                   assertThat(users.begin(halfway).finish(clientOf(learned.blog()), Fit.LACKING))
                       .isEmpty());
           assertThat(learned.blog().tags()).hasSize(2).allMatch(tag -> tag.matches("dragons\\d+"));
-          learned.tests().run();
+          assertThat(learned.tests().get().requests()).isNotEmpty();
         });
   }
 
