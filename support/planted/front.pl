@@ -3,8 +3,8 @@
 #   planted   confirms the write anyway    leaks     loses one of its five connections
 #   retries   confirms it, and writes it three seconds later
 #   waits     answers 502, and has no time-out
-#   limits    answers 502, and refuses a note that is written too often, and all after it
-#   wary      does the same, but only for notes that are new after one has gone missing
+#   limits    answers 502, and refuses everybody after twenty requests of others than its first client
+#   wary      does the same, but counts only writes after a note has gone missing
 #   locked    answers 502, and leaves a lock in the store that refuses all further writes
 #   resigns   answers 502, and refuses all further requests once a mail has failed after the first
 # These answer 502 as well, and differ in how they start or stop:
@@ -19,7 +19,7 @@
 #   reports   as needs, and also for each error
 use IO::Socket::INET;
 my ($variant, $mails) = @ARGV;
-my ($connections, $is_locked, $has_missed, $has_mailed, %later, %writes, %old) = (5);
+my ($connections, $is_locked, $has_missed, $has_mailed, $peer, $tests, $foreign, %later) = (5);
 $SIG{PIPE} = 'IGNORE';
 $SIG{ALRM} = sub { die "timed out\n" };
 
@@ -58,8 +58,8 @@ sub answer {
   my ($method, $key, $value) = @_;
   return 502 if $mails =~ ($method eq 'GET' ? qr/reads/ : qr/needs|reports/) && !mail($key);
   mail_later($key) if $mails =~ /later|fatal/ && $method eq 'PUT';
-  $old{$key} = 1 unless $has_missed;
-  $is_locked ||= ($variant eq 'limits' || $variant eq 'wary' && $method eq 'PUT' && !$old{$key}) && ++$writes{$key} > 20;
+  $tests //= $peer;
+  $is_locked ||= ($variant eq 'limits' || $variant eq 'wary' && $method eq 'PUT' && $has_missed) && $peer ne $tests && ++$foreign > 20;
   return 503 if $connections == 0 || $is_locked;
   store('PUT', $_, (delete $later{$_})->[1]) for grep { $later{$_}[0] <= time } keys %later;
   return 409 if $variant eq 'locked' && (store('GET', 'lock', ''))[1] eq 'taken';
@@ -100,6 +100,7 @@ while (my $client = $server->accept) {
   while (<$client> =~ /^(\S+): (\S*)/) { $length = $2 if lc $1 eq 'content-length' }
   read($client, $value, $length) == $length or next;
   select(undef, undef, undef, 0.2) if $variant =~ /slow|drains/;
+  $peer = $client->peerhost;
   my ($status, $body) = answer($method, $key, $value);
   printf $client "HTTP/1.1 %d OK\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s", $status, length $body, $body;
 }

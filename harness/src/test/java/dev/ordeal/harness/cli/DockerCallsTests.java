@@ -114,7 +114,7 @@ class DockerCallsTests {
 
   @Test
   void a_request_that_must_not_be_repeated_is_not_blamed_on_the_fault() throws IOException {
-    // The traffic leaves a DELETE out, so only the broken call meets the limit.
+    // The traffic leaves out a request that is refused, so only the broken call meets the limit.
     stack.useScript(
         Files.writeString(
             folder.resolve("test.sh"),

@@ -134,7 +134,7 @@ class DockerTrafficTests {
     assertThat(search(command("wary"), "store", "action:restart", 3).out())
         .contains(
             "The tests failed while Ordeal was repeating their requests", "earlier data is gone")
-        .doesNotContain("FAILED");
+        .doesNotContain("does not recover");
   }
 
   @Test

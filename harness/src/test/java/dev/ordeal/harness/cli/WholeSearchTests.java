@@ -478,7 +478,7 @@ class WholeSearchTests {
   }
 
   @Test
-  void a_write_that_is_lost_only_once_leaves_the_search_without_a_verdict() {
+  void harm_that_shows_only_once_leaves_the_search_without_a_verdict() {
     holds(
         is(Truth.UNCONFIRMED),
         search -> search.exitCode() == 2 && search.log().contains("It failed once"));

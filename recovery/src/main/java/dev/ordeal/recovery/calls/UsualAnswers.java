@@ -77,7 +77,7 @@ public final class UsualAnswers {
     samples.forEach((request, own) -> own.always.retainAll(pairs.getOrDefault(request, Set.of())));
   }
 
-  /** Returns whether a request has got its usual status, but not all that it always has. */
+  /** Returns whether an answer has its usual status, but lacks some of its constant words. */
   public boolean lacksContent(Exchange exchange) {
     return hasUsualStatus(exchange)
         && isLacking(exchange.request(), exchange.answer().orElseThrow());

@@ -137,8 +137,9 @@ final class TrafficSource {
   }
 
   /**
-   * Hears why there are no flows, if so, and returns the run of the tests that has followed new
-   * ones.
+   * Takes up the flows. New ones are sent at once, and the run of the tests after that is returned.
+   *
+   * @param obstacle says why there are no flows
    */
   private Optional<Observation> use(Optional<String> obstacle) {
     flows.failedRun().ifPresent(this::failedBeside);

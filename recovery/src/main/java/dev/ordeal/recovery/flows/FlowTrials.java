@@ -235,8 +235,8 @@ public final class FlowTrials {
   }
 
   /**
-   * Has users take their steps in turn. Each goes on after a failure, so that it deletes what it
-   * can.
+   * Has users take their steps in turn. A user goes on after a failure, in order to reach the
+   * deletions at the end of the flow.
    *
    * @param pauseNanos the time between a write and a read
    */
@@ -265,7 +265,7 @@ public final class FlowTrials {
     return new Outcome(flow.with(steps), failed);
   }
 
-  /** A list may have pushed a record out, but any other answer must show what was written. */
+  /** An answer must show the written values, unless it is a list that other records have filled. */
   private static Optional<String> failureOf(FlowRun.Taken taken, FlowRun run) {
     Expectation expected = taken.step().expected();
     if (taken.answer().isEmpty()) {

@@ -17,10 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The steps of a run of the tests, and what they need of each other. */
+/** The steps of a run of the tests, with the dependencies between them. */
 record Script(List<Step> steps) {
   private static final Pattern LOGOUT =
       Pattern.compile("(?i).*(?:(?:log|sign)[_-]?o(?:ut|ff)|session).*");
+  private static final Pattern RESET =
+      Pattern.compile("(?i).*(?<![a-z])(?:reset|flush|truncate|purge|wipe|clear|clean).*");
   private static final Pattern NEW_PASSWORD =
       Pattern.compile("(?is)^\\S++ \\S*passw|^(?:PUT|PATCH) .*passw|(?:new|old|current)[_-]?passw");
 
@@ -64,6 +66,8 @@ record Script(List<Step> steps) {
       Exchange request = step.recorded().first();
       if (NEW_PASSWORD.matcher(request.line() + "\n" + request.body()).find()) {
         harmful.put(step.number(), "it changes a password that the tests need");
+      } else if (RESET.matcher(step.name().name()).matches()) {
+        harmful.put(step.number(), "it may delete the data of all users");
       } else if (step.recorded().namesDeletion()
           && !LOGOUT.matcher(step.name().name()).matches()
           && !deletesFixedName(step)) {
@@ -134,7 +138,9 @@ record Script(List<Step> steps) {
     return root;
   }
 
-  /** Returns the steps of a story from a flow that has them all, with what they need. */
+  /**
+   * Cuts the flow of one story out of the whole run. It includes the steps that the story needs.
+   */
   Flow flowOf(List<Integer> story, Flow whole) {
     Set<Integer> all = withNeeds(story);
     return new Flow(

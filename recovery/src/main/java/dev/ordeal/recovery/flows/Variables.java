@@ -38,7 +38,7 @@ final class Variables {
       return new Value(other, before, isInAddress);
     }
 
-    /** Returns what it may be the id of, such as {@code produ} for {@code productId}. */
+    /** Returns the first letters of the kind of record that it names: "produ" for productId. */
     String stem() {
       String word = before.toLowerCase(Locale.ROOT).replaceFirst("_?ids?$", "");
       return word.substring(0, Math.min(5, word.length()));

@@ -72,7 +72,7 @@ final class Controls {
     isRunning = isControlCopyBusy;
   }
 
-  /** Hears that the copy without faults sends no traffic, and so is no control for a cell. */
+  /** Hears that the copy without faults may end its traffic. A cell then needs another control. */
   void loseTraffic() {
     hasTraffic = false;
   }

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  *
  * <p>With room for several copies, the first gets no fault. It runs the tests beside the others,
  * and no failure counts unless they pass there. A further one takes first looks at the calls, and
- * another at overlapping requests. Where the tests are slow, the first copy takes the overlaps
- * itself, which are no faults, and so has findings before any other has started.
+ * another at overlapping requests. An overlap is no fault, so if the tests are slow, the first copy
+ * takes the overlaps itself. Their findings then come before any other copy has started.
  */
 final class Dispatcher {
   /** With fewer copies, the calls come after the cells. */
@@ -334,7 +334,7 @@ final class Dispatcher {
   void removed(Copy copy) {
     copy.end();
     copies.remove(copy);
-    planner.narrowDown(copy.batch.take(), Optional.empty());
+    planner.narrowDown(copy.batch.take(), /* hasFailed= */ false);
   }
 
   /** Gives a copy its next job. Without one, the copy ends unless it is to wait for a later one. */
@@ -353,6 +353,9 @@ final class Dispatcher {
     }
     copy.begin(Optional.empty());
     copy.runsTestsLater = isControl(copy) && copy.isFresh();
+    if (sparesRuns) {
+      controls().loseTraffic();
+    }
     if (isControl(copy) && (copy.isFresh() || (hadSeveral && controls().needsRun()))) {
       controls().setRunning(true);
       copy.begin(Optional.of(copy.isFresh() ? new Job.Control(firstControl) : new Job.OneRun()));
@@ -362,7 +365,7 @@ final class Dispatcher {
         && overlaps.hasWork()
         && !copy.batch.isDue(nowNanos, runNanos)) {
       overlapper = Optional.of(copy);
-      controls().loseTraffic();
+
       begin(copy, overlaps.take());
     } else if (isControl(copy) && !copy.batch.isEmpty()) {
       copy.begin(Optional.of(new Job.RunTests()));
@@ -439,8 +442,7 @@ final class Dispatcher {
   /** Returns the jobs that need a fresh copy and have not begun, the most urgent first. */
   private List<Job> forFreshCopies() {
     List<Job> jobs = new ArrayList<>();
-    // The harm of an overlap has been shown already, and each repeat would cost the main faults a
-    // copy.
+    // The user has already seen the harm of an overlap, and each repeat takes a fresh copy.
     boolean overlapsWait =
         sparesRuns
             && planner
@@ -533,7 +535,7 @@ final class Dispatcher {
       planner.learn(report);
       if (report.outcome() == Outcome.BROKEN) {
         // Its restarts may have repaired what the batch had done.
-        planner.narrowDown(copy.batch.take(), Optional.empty());
+        planner.narrowDown(copy.batch.take(), /* hasFailed= */ false);
       }
     }
     planner.settle(hasControlCopy());
@@ -553,11 +555,7 @@ final class Dispatcher {
         new Command.Note(
             "the tests failed after %s that the flows had passed, so Ordeal repeats these with more runs of the tests"
                 .formatted(Phrases.count(batch.size(), "fault"))));
-    planner.narrowDown(
-        batch,
-        Optional.of(
-            "the tests failed after a batch of %s with this one."
-                .formatted(Phrases.count(batch.size(), "fault"))));
+    planner.narrowDown(batch, /* hasFailed= */ !tests.isUnsteady());
     if (tests.isUnsteady()) {
       controls().wantSteadyRuns();
     } else {

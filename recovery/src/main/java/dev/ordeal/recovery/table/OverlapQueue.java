@@ -250,6 +250,9 @@ final class OverlapQueue {
       return row(request, 0, 1, State.LEFT_OUT, List.of());
     }
     Optional<RecoveryResult> answer = question.answer().map(Question.Answer::result);
+    if (fate == OverlapFate.SOUND && question.isSettledAs(RecoveryResult.Outcome.UNCLEAR::equals)) {
+      return row(request, 1, 0, State.UNCLEAR, List.of(answer.orElseThrow().words()));
+    }
     if (fate != OverlapFate.HARMFUL) {
       return row(
           request,

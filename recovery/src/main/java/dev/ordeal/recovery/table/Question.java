@@ -110,6 +110,7 @@ public final class Question {
   private Optional<Diagnosis> likelyDiagnosis = Optional.empty();
   private boolean isShown;
   private int missedRepeats;
+
   private int largestBatch = Integer.MAX_VALUE;
   private Optional<Answer> answer = Optional.empty();
 
@@ -255,12 +256,12 @@ public final class Question {
   /**
    * Forgets a pass that the tests have not upheld, so that it is tried again in a smaller batch.
    *
-   * @param suspicion says how they failed, unless they never ran
+   * @param suspicion says so if they kept failing after its batch
    */
-  void retryWithin(int batch, Optional<String> suspicion) {
+  void retryWithin(int largest, Optional<String> suspicion) {
     evidence = evidence.or(() -> suspicion);
     forget();
-    largestBatch = batch;
+    largestBatch = largest;
   }
 
   /** Returns why it was suspected before its trials were forgotten. */

@@ -1,5 +1,6 @@
 package dev.ordeal.recovery.table;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.recovery.table.Job.Kind;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.runner.cells.RecoveryResult;
@@ -32,6 +33,9 @@ final class TablePlanner {
 
   /** The service that was stuck after a fault, by the target of that fault. */
   private final Map<String, String> stuck = new HashMap<>();
+
+  /** The batches after which the tests kept failing. */
+  private final List<List<Question>> failedBatches = new ArrayList<>();
 
   private final Findings findings;
   private Controls controls = new Controls();
@@ -76,6 +80,7 @@ final class TablePlanner {
    * Begins again. It keeps the failures that are confirmed, and the passes if they can be trusted.
    */
   void beginAgain(boolean keepsPasses) {
+    failedBatches.clear();
     controls = new Controls();
     all()
         .filter(each -> !each.isConfirmed() && !(keepsPasses && each.isSettledAs(Outcome::isPass)))
@@ -85,11 +90,18 @@ final class TablePlanner {
 
   /**
    * Has the questions of a batch tried again, in smaller ones, until the tests judge each alone.
+   *
+   * @param hasFailed whether the tests kept failing after it
    */
-  void narrowDown(List<Report> batch, Optional<String> suspicion) {
-    for (Report pass : batch) {
-      Batch.questionOf(pass).retryWithin(batch.size() / SMALLER_BATCH, suspicion);
-    }
+  void narrowDown(List<Report> batch, boolean hasFailed) {
+    List<Question> all = batch.stream().map(Batch::questionOf).toList();
+    Optional<String> suspicion =
+        Optional.of(
+                "the tests failed after a batch of %s with this one."
+                    .formatted(Phrases.count(all.size(), "fault")))
+            .filter(any -> hasFailed);
+    suspicion.ifPresent(any -> failedBatches.add(all));
+    all.forEach(each -> each.retryWithin(all.size() / SMALLER_BATCH, suspicion));
     questions.removeIf(each -> each.isCall() && !each.hasBegun());
   }
 
@@ -346,7 +358,12 @@ final class TablePlanner {
       return Optional.empty();
     }
     RecoveryResult result = proof.report().result();
-    if (result.otherCause() == OtherCause.LEFTOVERS) {
+    if (result.outcome().isPass() && isLastSuspect(question)) {
+      result =
+          RecoveryResult.of(
+              Outcome.UNCLEAR,
+              "It failed once, in a batch of faults after which the tests kept failing. They passed when each of these was repeated.");
+    } else if (result.otherCause() == OtherCause.LEFTOVERS) {
       // The same words make one line of all such questions.
       leftovers = leftovers.or(() -> Optional.of(proof.report().result().words()));
       result =
@@ -356,6 +373,18 @@ final class TablePlanner {
               OtherCause.LEFTOVERS);
     }
     return Optional.of(new Question.Answer(result, proof.report()));
+  }
+
+  /**
+   * Returns whether no other question is left that could explain why the tests failed after a
+   * batch.
+   */
+  private boolean isLastSuspect(Question question) {
+    return failedBatches.stream()
+        .filter(batch -> batch.contains(question))
+        .anyMatch(batch ->
+            batch.stream()
+                .allMatch(each -> each.equals(question) || each.isSettledAs(Outcome::isPass)));
   }
 
   private void settle(Question question, Question.Answer answer) {

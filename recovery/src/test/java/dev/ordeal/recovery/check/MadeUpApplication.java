@@ -361,7 +361,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     } else if (line.startsWith("PUT")) {
       return isLocked ? "409 locked" : store(path);
     } else if (call("GET") != Fate.ANSWERED) {
-      hasHiddenDamage |= stack.is(Trait.HIDES_DAMAGE_OF_CALL);
+      hasHiddenDamage |=
+          stack.is(Trait.HIDES_DAMAGE_OF_CALL)
+              || (stack.is(Trait.HIDES_DAMAGE_ONCE) && !hasLostWrite.getAndSet(true));
       return "503 unavailable";
     }
     if (stack.is(Trait.MOVES_ON_BY_ITSELF) && storedAtNanos.containsKey(path)) {

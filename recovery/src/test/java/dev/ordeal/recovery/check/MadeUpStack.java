@@ -99,6 +99,8 @@ public record MadeUpStack(
     HIDES_DAMAGE_OF_KILL(Truth.FAILS),
     /** The same after the call of a read is broken. */
     HIDES_DAMAGE_OF_CALL(Truth.FAILS),
+    /** The same, but only once in a search. */
+    HIDES_DAMAGE_ONCE(Truth.UNCONFIRMED),
     /** Its tests are slow, and it confirms a write whose call is broken and loses it. */
     LOSES_WRITE_OF_FLOW(Truth.FAILS),
     /** Its tests are slow. A record is "new" for a moment, or not at all after a broken call. */

@@ -153,6 +153,10 @@ final class BlogSuite {
     call("DELETE /tags/" + slug, admin(), Map.of(), 200);
   }
 
+  void deletesAllComments() {
+    call("POST /__flush__", "", Map.of(), 200);
+  }
+
   void signsARequest() {
     String event = unique();
     send(

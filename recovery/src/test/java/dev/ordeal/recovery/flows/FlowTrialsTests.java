@@ -138,6 +138,15 @@ class FlowTrialsTests {
   }
 
   @Test
+  void only_the_tests_delete_the_data_of_all_users() {
+    Learned learned =
+        Learned.from(1, 0, List.of(BlogSuite::editsAPost, BlogSuite::deletesAllComments));
+
+    assertThat(learned.leftOut()).containsExactly("POST /__flush__");
+    assertThat(learned.blog().flushes()).isEqualTo(3);
+  }
+
+  @Test
   void a_long_suite_has_short_flows_that_share_their_login() {
     Learned learned = Learned.from(1, 0, Collections.nCopies(10, BlogSuite::editsAPost));
     Flow flow = learned.flows().around(new Call.Request("PATCH /posts/*", 5)).orElseThrow();

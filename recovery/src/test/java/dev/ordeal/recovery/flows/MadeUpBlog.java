@@ -47,6 +47,7 @@ final class MadeUpBlog implements RequestSender {
   private final Map<String, String> comments = new HashMap<>();
   private int lastId;
   private int logins;
+  private int flushes;
 
   MadeUpBlog(long seed) {
     random = new SplittableRandom(seed);
@@ -54,6 +55,10 @@ final class MadeUpBlog implements RequestSender {
 
   int logins() {
     return logins;
+  }
+
+  int flushes() {
+    return flushes;
   }
 
   boolean isIntact() {
@@ -120,6 +125,11 @@ final class MadeUpBlog implements RequestSender {
               ? answer(200, Map.of("taken", true))
               : refusal(403);
       case "GET /form" -> form();
+      case "POST /__flush__" -> {
+        comments.clear();
+        flushes++;
+        yield answer(200, Map.of("flushed", true));
+      }
       case "POST /comments" ->
           comment(field.apply("csrf").equals(formTokens.get(cookie)), field.apply("text"));
       case "GET /comments/*" ->
