@@ -95,7 +95,7 @@ class DockerCallsTests {
 
     Result result = search("retries", "--seeds=1");
 
-    assertEnds(result, 0, "not confirmed: front confirms a write");
+    assertEnds(result, 0, "1 broken in 1 request: no failure", "nothing found");
   }
 
   @Test

@@ -67,6 +67,7 @@ final class FaultTraffic {
       // The write of an item would be taken for a request of the tests, and be repeated.
       items.ifPresent(ItemClients::stop);
       source.renew();
+      source.beginUntapped();
       items.ifPresent(ItemClients::start);
     }
     isMeasuring = source.sending().isPresent();

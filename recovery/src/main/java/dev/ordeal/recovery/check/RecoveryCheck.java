@@ -347,10 +347,13 @@ final class RecoveryCheck {
     boolean runsOnce = leavesTestsForLater() && step.equals(WalkStep.WatchSuite.USUAL);
     if (runsOnce) {
       copy.sleepUntil(runs.firstPassNanos() + RecoveryResult.WATCH_NANOS);
-    } else if (!isBrief) {
+    } else if (isBrief
+        ? calls.isEmpty() && !flows.spareRuns()
+        : !step.equals(WalkStep.WatchSuite.USUAL)) {
+      // A control must bear the same traffic as the copies that get faults.
       source.beginUntapped();
-      if (!step.equals(WalkStep.WatchSuite.USUAL)) {
-        traffic.surge(); // The control of a fault must bear what that fault has met.
+      if (!isBrief) {
+        traffic.surge();
       }
     }
     if (items.isPresent() && !isBrief) {

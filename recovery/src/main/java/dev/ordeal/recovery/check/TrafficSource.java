@@ -48,6 +48,7 @@ final class TrafficSource {
   /** Whether the traffic has yet to begin. A copy that only breaks calls needs none. */
   private boolean isDue;
 
+  /** The taps stay until a fault, since only they know the prepared statements of a later call. */
   private boolean isTapped = true;
 
   /** The result of tests that have failed without a fault since the traffic began. */
@@ -133,6 +134,7 @@ final class TrafficSource {
   /** Learns the flows again, and begins their traffic. */
   void renew() {
     stop();
+    isTapped = true;
     use(flows.learnAnew());
   }
 
@@ -183,11 +185,6 @@ final class TrafficSource {
       return;
     }
     isDue = false;
-    // A copy whose flows spare runs may go on to overlaps, and the taps know its prepared
-    // statements.
-    if (!flows.spareRuns() || !isTapped) {
-      untap();
-    }
     Lessons lessons = flows.lessons().orElseThrow();
     recordedNanos = copy.now();
     runsAtRecording = runs.tests().runs();

@@ -233,7 +233,8 @@ final class MadeUpApplication implements CallTaps, RequestSender {
           boolean flakes =
               error.isEmpty()
                   && stack.is(Trait.FLAKY_TESTS)
-                  && random.nextInt(10 + (int) (stack.seed() % 20)) == 0;
+                  // A control of 150 runs may miss a flake that is left to chance alone.
+                  && (random.nextInt(10 + (int) (stack.seed() % 20)) == 0 || runs % 140 == 0);
           then.accept(flakes ? Optional.of("a flaky assertion") : error);
         };
     if (hasLeftovers) {
