@@ -50,6 +50,20 @@ sealed interface Locator {
     }
   }
 
+  /** A cookie that the answer sets. */
+  record Cookie(String label) implements Locator {
+    @Override
+    public Optional<String> find(Answer answer) {
+      return answer
+          .headers()
+          .getOrDefault("set-cookie", "")
+          .lines()
+          .filter(line -> line.startsWith(label + "="))
+          .map(line -> line.substring(label.length() + 1).replaceFirst(";.*", ""))
+          .reduce((earlier, later) -> later);
+    }
+  }
+
   /** The value that follows some text, in a header or a page. */
   record After(Pattern pattern, String label) implements Locator {
     private static final int MOST_WORDS_BEFORE = 8;

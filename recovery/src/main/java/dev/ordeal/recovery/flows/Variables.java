@@ -20,6 +20,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the variables in the requests of one run, and where each gets its value. */
@@ -29,6 +30,9 @@ final class Variables {
 
   /** A value is looked for in this many of the latest answers that may have it. */
   private static final int MOST_ANSWERS = 8;
+
+  private static final Pattern COOKIE =
+      Pattern.compile("(?im)(?:(?<=^cookie: )|(?<=; ))([^=;\\s]++)=([^;\\r\\n]++)");
 
   private static final Pattern ID = Pattern.compile("(?i)_?(?:id|uuid|slug|key|number)");
 
@@ -75,7 +79,7 @@ final class Variables {
     Step.Request learned =
         new Step.Request(
             template(line, Vocabulary.SEGMENT),
-            template(headers, Vocabulary.VALUE),
+            withCookies(headers),
             template(request.first().body(), Vocabulary.VALUE));
     for (String piece : piecesOf(answerOf(present()).text()).collect(Collectors.toSet())) {
       Deque<Integer> steps = answersWith.computeIfAbsent(piece, any -> new ArrayDeque<>(1));
@@ -121,6 +125,36 @@ final class Variables {
 
   private static String longestPiece(String text) {
     return piecesOf(text).max(Comparator.comparingInt(String::length)).orElse("");
+  }
+
+  /** A signed cookie is valid only as a whole, although some of its parts may look constant. */
+  private Template withCookies(String headers) {
+    List<Template.Part> parts = new ArrayList<>();
+    int end = 0;
+    for (MatchResult cookie : COOKIE.matcher(headers).results().toList()) {
+      Optional<Variable> variable = cookieOf(new Locator.Cookie(cookie.group(1)), cookie.group(2));
+      if (variable.isPresent()) {
+        parts.addAll(template(headers.substring(end, cookie.start(2)), Vocabulary.VALUE).parts());
+        parts.addAll(use(variable.get(), cookie.group(2)));
+        end = cookie.end(2);
+      }
+    }
+    parts.addAll(template(headers.substring(end), Vocabulary.VALUE).parts());
+    return new Template(parts);
+  }
+
+  private Optional<Variable> cookieOf(Locator cookie, String value) {
+    boolean changes =
+        Vocabulary.VALUE
+            .matcher(value)
+            .results()
+            .anyMatch(part -> !isConstant(cookie.label(), part.group()));
+    return Optional.ofNullable(known.get(value))
+        .or(() ->
+            IntStream.range(0, changes ? present() : 0)
+                .filter(step -> cookie.find(answerOf(step)).equals(Optional.of(value)))
+                .mapToObj(step -> given(new Source(step, cookie), value))
+                .findFirst());
   }
 
   private Template template(String text, Pattern form) {

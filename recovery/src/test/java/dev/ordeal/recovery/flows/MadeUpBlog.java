@@ -156,7 +156,7 @@ final class MadeUpBlog implements RequestSender {
   }
 
   private String form() {
-    String session = token();
+    String session = "%s:%s".formatted(formTokens.size() / 3, token());
     formTokens.put(session, token());
     return http(
         200,
