@@ -60,8 +60,7 @@ class LightLibraryTests {
             "jackson-databind",
             "fastcsv",
             "HdrHistogram",
-            "jte-runtime",
-            "uplot");
+            "jte-runtime");
   }
 
   @Test

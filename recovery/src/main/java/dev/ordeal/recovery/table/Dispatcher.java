@@ -421,15 +421,20 @@ final class Dispatcher {
         .filter(cell -> !copy.hasHadCalls() && (copy.isFresh() || !planner.isInDoubt(cell)))
         .min(
             Comparator.comparing(planner::isInDoubt)
-                .thenComparing(cell ->
-                    !(copy.batch.has(cell.fault().target())
-                        && cell.fault().cell().orElseThrow().fault().isMain())))
+                // Slow tests make each cell costly, and the main faults of one service can share a
+                // run of them.
+                .thenComparing(cell -> sparesRuns && !isMain(cell) && !cell.isAction())
+                .thenComparing(cell -> !(isMain(cell) && copy.batch.has(cell.fault().target()))))
         .<Job>map(cell ->
             cell.trial(
                 copy.isFresh() && (isSeveral() || planner.isInDoubt(cell))
                     ? Kind.ALONE
                     : Kind.SHARED))
         .or(() -> Optional.of(new Job.StopAll()).filter(any -> awaitsStopAll()));
+  }
+
+  private static boolean isMain(Question cell) {
+    return cell.fault().cell().orElseThrow().fault().isMain();
   }
 
   /** Returns whether a copy must end, so that a fresh one can take its place. */
@@ -443,11 +448,7 @@ final class Dispatcher {
   private List<Job> forFreshCopies() {
     List<Job> jobs = new ArrayList<>();
     // The user has already seen the harm of an overlap, and each repeat takes a fresh copy.
-    boolean overlapsWait =
-        sparesRuns
-            && planner
-                .waitingForCopy()
-                .anyMatch(cell -> cell.fault().cell().orElseThrow().fault().isMain());
+    boolean overlapsWait = sparesRuns && planner.waitingForCopy().anyMatch(Dispatcher::isMain);
     planner
         .repeats()
         .filter(trial -> !trial.startsItsCopy() && !(overlapsWait && trial.isOverlap()))

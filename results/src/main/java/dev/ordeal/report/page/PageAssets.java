@@ -3,19 +3,13 @@ package dev.ordeal.report.page;
 import dev.ordeal.history.text.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Loads the styles and scripts of pages from the class path: ours and those of uPlot. */
 final class PageAssets {
-  private static final String WEBJARS = "/META-INF/resources/webjars/uplot/";
-  private static final String UPLOT_PROPERTIES =
-      "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
-
   private static final Map<String, String> TEXTS = new ConcurrentHashMap<>();
 
   private PageAssets() {}
@@ -34,7 +28,7 @@ final class PageAssets {
   }
 
   static String uplotStyles() throws IOException {
-    return read(uplot("dist/uPlot.min.css"));
+    return read("uplot/uPlot.min.css");
   }
 
   /** Returns the script that reports errors of the other scripts; it must run first. */
@@ -53,8 +47,8 @@ final class PageAssets {
 
   /** Returns the plotting library with its licence. */
   static String uplotScript() throws IOException {
-    String licence = read(uplot("LICENSE")).replace("*/", "* /");
-    return "/*!\n" + licence + "*/\n" + read(uplot("dist/uPlot.iife.min.js"));
+    String licence = read("uplot/LICENSE").replace("*/", "* /");
+    return "/*!\n" + licence + "*/\n" + read("uplot/uPlot.iife.min.js");
   }
 
   /** Returns the plotting library and the timeline that uses it. */
@@ -66,12 +60,6 @@ final class PageAssets {
   /** Returns the expression with which a content security policy allows exactly this script. */
   static String hash(String script) {
     return "'sha256-" + Base64.getEncoder().encodeToString(Sha256.of(script)) + "'";
-  }
-
-  private static String uplot(String file) throws IOException {
-    Properties properties = new Properties();
-    properties.load(new StringReader(read(UPLOT_PROPERTIES)));
-    return WEBJARS + properties.getProperty("version") + "/" + file;
   }
 
   private static String read(String resource) throws IOException {

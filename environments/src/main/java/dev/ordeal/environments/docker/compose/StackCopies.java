@@ -26,6 +26,14 @@ public abstract class StackCopies implements RealStack.Copies {
 
   private static final double SHARE_OF_CORES = 0.67;
 
+  /** Further copies would spend the first minutes on their starts, and leave no time for faults. */
+  private static final Duration ALL_STARTS = Duration.ofMinutes(2);
+
+  /**
+   * This many give a control, the calls and two cells a copy each, however costly their starts are.
+   */
+  private static final int COPIES_OF_ANY_COST = 4;
+
   /** A start that has used less processor time has mostly waited, and would do so again. */
   private static final Duration COSTLY_START = Duration.ofSeconds(5);
 
@@ -155,7 +163,11 @@ public abstract class StackCopies implements RealStack.Copies {
     }
     double byMemory = 1 + SHARE_OF_MEMORY * size.freeBytes() / size.bytes();
     double byCores = SHARE_OF_CORES * size.engineCores() / size.cores();
-    int room = (int) Math.min(MOST_COPIES, Math.min(byMemory, byCores));
+    double byStarts =
+        Math.max(
+            COPIES_OF_ANY_COST,
+            1.0 * ALL_STARTS.toMillis() * size.engineCores() / size.work().toMillis());
+    int room = (int) Math.min(Math.min(MOST_COPIES, byStarts), Math.min(byMemory, byCores));
     String words =
         String.format(
             Locale.ROOT,
