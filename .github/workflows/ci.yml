@@ -33,7 +33,7 @@ jobs:
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Pull the images that tests start
         run: docker pull debian:bookworm-slim && docker pull debian:trixie-slim
-      - name: Install micromamba for Kubernetes from conda-forge
+      - name: Install micromamba for Compose from conda-forge
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
