@@ -175,7 +175,9 @@ final class DiskRegistry {
           Optional.of("tags: expected false, because the cluster began with log version 1");
       return;
     }
-    if (!reply.accepted()) {
+    // A reply with forgotten epochs may answer an earlier start of this disk with rejoinEmpty.
+    boolean isUnwantedRejoin = !reply.forgotten().isEmpty() && !settings.rejoinsEmpty();
+    if (!reply.accepted() || isUnwantedRejoin) {
       refused.add(from);
       return;
     }

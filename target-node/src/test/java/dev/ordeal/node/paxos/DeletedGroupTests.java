@@ -6,6 +6,7 @@ import dev.ordeal.node.mutants.Mutants;
 import dev.ordeal.node.ring.Placement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,12 +47,16 @@ class DeletedGroupTests {
             "n1",
             1,
             List.of("n1", "n2", "n3"),
+            List.of("n1", "n2", "n3"),
             1,
             3,
             16,
             Timing.DEFAULT,
             Retention.DEFAULT,
-            ReadSettings.DEFAULT);
+            ReadSettings.DEFAULT,
+            Optional.empty(),
+            /* hasTags= */ true,
+            /* rejoinsEmpty= */ true);
     core =
         new NodeCore(settings, rules, Placement.CONSISTENT, records, new SplittableRandom(1), now);
   }

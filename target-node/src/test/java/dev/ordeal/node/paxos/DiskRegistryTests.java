@@ -119,6 +119,22 @@ class DiskRegistryTests {
         .startsWith("the data of this node was lost: n2 knew it with another disk");
   }
 
+  /** A peer keeps its replies while the node is down, so they can reach the node's next start. */
+  @Test
+  void a_reply_to_an_earlier_start_with_rejoin_empty_does_not_admit_a_start_without_it() {
+    core = start(Rules.PAXOS, 1, true);
+    long disk = introduce();
+    core = start(Rules.PAXOS, 2);
+    introduce();
+
+    for (String peer : List.of("n2", "n3")) {
+      receive(peer, new Message.Introduced(disk, true, 9, List.of(1, 1), List.of(), FOUNDERS));
+    }
+
+    assertThat(core.status().problem().orElseThrow())
+        .startsWith("the data of this node was lost: n2, n3 knew it with another disk");
+  }
+
   /** Any other node that meets a later incarnation of itself was replaced, and must stay out. */
   @Test
   void only_a_node_that_waits_to_rejoin_empty_goes_past_a_later_incarnation() {

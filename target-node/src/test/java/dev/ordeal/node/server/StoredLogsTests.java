@@ -221,10 +221,14 @@ class StoredLogsTests {
     return reply.get();
   }
 
-  private static void awaitReason(ApiClient client, String reason) {
-    Await.until(
-        "the node says: " + reason,
-        () -> String.valueOf(client.get("/health").field("reason")).startsWith(reason));
+  private static void awaitReason(ApiClient client, String reason) throws Exception {
+    try {
+      Await.until(
+          "the node says: " + reason,
+          () -> String.valueOf(client.get("/health").field("reason")).startsWith(reason));
+    } catch (AssertionError e) {
+      throw new AssertionError(e.getMessage() + "; it says " + client.get("/health").body(), e);
+    }
   }
 
   /** A segment with another version in its header, and the checksum that belongs to it. */
