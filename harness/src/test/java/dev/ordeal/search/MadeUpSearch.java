@@ -88,9 +88,10 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
 
   /**
    * Prepares a default search on a machine with room for these many copies, and with {@code
-   * --seeds}.
+   * --seeds} and {@code --time-limit}.
    */
-  public MadeUpSearch(MadeUpStack stack, int room, long seeds, Path folder) {
+  public MadeUpSearch(
+      MadeUpStack stack, int room, long seeds, Optional<Duration> limit, Path folder) {
     this.stack = stack;
     this.room = room;
     ExplorationSpace space =
@@ -109,14 +110,19 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
             space,
             REGISTRY,
             new Explorer.Bounds(
-                1, seeds, Duration.ofMinutes(1), Integer.MAX_VALUE, SearchPlan.ANY_THREADS),
-            SearchPlan.Ending.MAIN_FAULTS,
+                1,
+                seeds,
+                limit.orElse(Duration.ofMinutes(1)),
+                Integer.MAX_VALUE,
+                SearchPlan.ANY_THREADS),
+            limit.isPresent() ? SearchPlan.Ending.TRIALS : SearchPlan.Ending.MAIN_FAULTS,
             1,
             1,
             Optional.empty(),
             Optional.empty(),
             Set.of(),
-            folder.resolve(stack.seed() + "-" + room + "-" + seeds),
+            folder.resolve(
+                stack.seed() + "-" + room + "-" + seeds + "-" + limit.orElse(Duration.ZERO)),
             new Commands("explore", Optional.empty(), (file, settings) -> "recheck " + file));
   }
 
@@ -249,7 +255,7 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
 
   @Override
   public Duration glance() {
-    return Duration.ofSeconds(30);
+    return Duration.ofSeconds(plan.ending() == SearchPlan.Ending.MAIN_FAULTS ? 30 : 1);
   }
 
   @Override

@@ -190,6 +190,12 @@ final class RealSearch {
       tally.table().shortfall(Duration.ofNanos(elapsedNanos())).ifPresent(notes::add);
       machine.results().shortfall(Duration.ofNanos(elapsedNanos())).ifPresent(notes::add);
     }
+    if (tally.unfit().isEmpty()) {
+      machine
+          .results()
+          .unconfirmed()
+          .forEach(trial -> keepUnconfirmed(trial, "The search ended before it could confirm"));
+    }
     notes.addAll(failures.notes());
     List<Question> cells = settledCells();
     return new ClusterSearch.Result(
@@ -263,7 +269,7 @@ final class RealSearch {
         run.send(new Event.Stop());
       }
     } else if (result.outcome() == Outcome.UNCLEAR && report.result().outcome().isFailure()) {
-      keepUnconfirmed(question, trial);
+      keepUnconfirmed(trial, "A fresh copy did not confirm");
     } else if (result.outcome() == Outcome.UNCLEAR
         && report.run().isPresent()
         && unclear.add(result.words())) {
@@ -291,10 +297,10 @@ final class RealSearch {
   }
 
   /**
-   * A failure that a fresh copy has not shown may need a certain moment, and is worth more runs.
+   * A failure that is not confirmed may need more time or a certain moment, so its scenario stays.
    */
-  private void keepUnconfirmed(Question question, Job.Trial trial) {
-    String name = question.fault().name();
+  private void keepUnconfirmed(Job.Trial trial, String why) {
+    String name = trial.question().fault().name();
     Path file =
         page.directory()
             .path()
@@ -307,8 +313,9 @@ final class RealSearch {
       throw new UncheckedIOException(e);
     }
     notes.add(
-        "A fresh copy did not confirm the failure of %s. To try it again, run:\n  %s"
-            .formatted(name, Secrets.masked(plan.commands().recheck().apply(file, List.of()))));
+        "%s the failure of %s. To try it again, run:\n  %s"
+            .formatted(
+                why, name, Secrets.masked(plan.commands().recheck().apply(file, List.of()))));
   }
 
   private void glance() {

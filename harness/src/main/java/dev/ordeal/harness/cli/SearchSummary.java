@@ -98,7 +98,7 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
     if (ended.unfit().isPresent()) {
       return "the stack cannot be judged, as said above";
     }
-    if (search().count(FailureEntry.State.SUSPECTED) > 0) {
+    if (hasSuspicions()) {
       return "there was no time to confirm a suspected failure";
     }
     if (ended.lacksTime()) {
@@ -187,10 +187,15 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
       case UNKNOWN, ERROR, UNFINISHED ->
           lacksCells()
               ? "search again with a higher limit, or without --seeds and --time-limit"
-              : ended.lacksTime() || search().count(FailureEntry.State.SUSPECTED) > 0
+              : ended.lacksTime() || hasSuspicions()
                   ? longer
                   : "fix the cause given above, and search again";
     };
+  }
+
+  private boolean hasSuspicions() {
+    return ended.unfit().isEmpty()
+        && search().count(FailureEntry.State.SUSPECTED) + search().suspicions() > 0;
   }
 
   private boolean lacksCells() {

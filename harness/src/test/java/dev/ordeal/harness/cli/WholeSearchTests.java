@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,11 +60,11 @@ class WholeSearchTests {
       int exitCode,
       String lastScreen) {
     static Search of(MadeUpStack stack, int room) {
-      return of(stack, room, Long.MAX_VALUE);
+      return of(stack, room, Long.MAX_VALUE, Optional.empty());
     }
 
-    static Search of(MadeUpStack stack, int room, long seeds) {
-      MadeUpSearch place = new MadeUpSearch(stack, room, seeds, folder);
+    static Search of(MadeUpStack stack, int room, long seeds, Optional<Duration> limit) {
+      MadeUpSearch place = new MadeUpSearch(stack, room, seeds, limit, folder);
       try {
         ClusterSearch.Result result = place.search();
         SearchSummary summary = new SearchSummary(result, place.bounds());
@@ -349,7 +350,7 @@ class WholeSearchTests {
             .findFirst()
             .orElseThrow();
 
-    Search search = Search.of(stack, 2, /* seeds= */ 1);
+    Search search = Search.of(stack, 2, /* seeds= */ 1, Optional.empty());
 
     assertThat(search.exitCode()).isEqualTo(2);
     assertThat(search.record().untried())
@@ -358,6 +359,40 @@ class WholeSearchTests {
         .anyMatch(each -> each.startsWith("an overlap of "));
     assertThat(search.log()).containsPattern("--time-limit \\d+m would do, without --seeds");
     assertThat(search.junitXml()).contains("<skipped message=\"left out");
+  }
+
+  @Test
+  void a_time_limit_holds_within_a_tenth_and_makes_no_verdict_wrong() {
+    List<Search> all =
+        IntStream.range(0, Trait.values().length)
+            .parallel()
+            .mapToObj(seed -> {
+              SplittableRandom random = new SplittableRandom(seed);
+              return Search.of(
+                  MadeUpStack.draw(seed),
+                  ROOMS.get(random.nextInt(ROOMS.size())),
+                  Long.MAX_VALUE,
+                  Optional.of(Duration.ofSeconds(random.nextInt(20, 600))));
+            })
+            .toList();
+
+    for (Search search : all) {
+      Duration limit = search.place().bounds().time();
+      assertThat(Duration.ofMillis(search.record().millis()))
+          .as(search::toString)
+          .isLessThanOrEqualTo(limit.plus(limit.dividedBy(10)));
+      if (search.stack().trait().truth() == Truth.SOUND) {
+        assertThat(search.exitCode()).as(search::toString).isNotEqualTo(1);
+      }
+      if (search.record().suspicions() > 0) {
+        assertThat(search.exitCode()).as(search::toString).isNotZero();
+        assertThat(search.record().summary()).doesNotContain("no failure").contains("suspicion");
+      }
+    }
+    assertThat(all)
+        .anyMatch(search ->
+            search.log().contains("there was no time to confirm a suspected failure")
+                && search.log().matches("(?s).*could confirm.*recheck \\S+/unconfirmed/.*"));
   }
 
   @Test

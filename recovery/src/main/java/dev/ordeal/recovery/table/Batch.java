@@ -1,8 +1,8 @@
 package dev.ordeal.recovery.table;
 
-import dev.ordeal.runner.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The passes on one copy that only flows have judged. They count once the tests have passed there
@@ -33,25 +33,14 @@ final class Batch {
             || passes.stream().anyMatch(pass -> questionOf(pass).largestBatch() <= passes.size()));
   }
 
-  /** Returns whether it has a fault of this service, action or pair of services. */
-  boolean has(String target) {
-    return passes.stream().anyMatch(pass -> questionOf(pass).fault().target().equals(target));
+  Stream<Fault> faults() {
+    return passes.stream().map(pass -> questionOf(pass).fault());
   }
 
-  /**
-   * Returns whether the tests must run before a job. Its restart of another service could repair
-   * what only they would see, and nothing can follow an action or the stop of the stack.
-   */
+  /** Returns whether the tests must run before a job. */
   boolean endsBefore(Job job) {
-    if (passes.isEmpty() || !(job instanceof Job.Trial trial)) {
-      return !passes.isEmpty();
-    }
-    Question next = trial.question();
-    return next.isCall()
-        ? !passes.getFirst().job().isOfCalls()
-            || next.fault().steps().stream()
-                .anyMatch(step -> step instanceof WalkStep.BreakCall call && call.restartsCaller())
-        : next.isAction() || !has(next.fault().target());
+    return !passes.isEmpty()
+        && (!(job instanceof Job.Trial trial) || trial.question().fault().endsBatch(this));
   }
 
   static Question questionOf(Report pass) {

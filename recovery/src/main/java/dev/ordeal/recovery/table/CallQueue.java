@@ -2,6 +2,9 @@ package dev.ordeal.recovery.table;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.recovery.Baseline;
+import dev.ordeal.recovery.BrokenCall;
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.Patience;
 import dev.ordeal.recovery.calls.CallMap;
 import dev.ordeal.recovery.calls.CallOrder;
 import dev.ordeal.recovery.table.Job.Kind;
@@ -11,7 +14,9 @@ import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
 import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.cells.ServiceFault;
 import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.runner.walk.WalkStep.BreakCall;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +32,67 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The calls of a stack, and the order and time in which their questions get a first look. */
-final class CallQueue {
+final class CallQueue implements QuestionQueue {
+
+  /** One way to break one call. */
+  private record BreakFault(BreakCall step, Duration limit) implements Fault {
+
+    @Override
+    public String name() {
+      return "call from %s (%s), %s".formatted(target(), step.call().words(), step.way().heading());
+    }
+
+    @Override
+    public String target() {
+      return step.call().caller() + " to " + step.call().dependency();
+    }
+
+    @Override
+    public ServiceFault.Group group() {
+      return ServiceFault.Group.BROKEN_CALL;
+    }
+
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(step);
+    }
+
+    @Override
+    public List<WalkStep> undisturbed() {
+      return List.of(
+          new BreakCall(step.way(), step.call(), step.position(), 0, 1),
+          new WalkStep.Wait(limit.toNanos()));
+    }
+
+    /** The latest calls of the same services count, except held replies and restarts. */
+    @Override
+    public List<Question> contributors(List<Question> served) {
+      List<Question> all =
+          served.stream()
+              .filter(each -> each.fault() instanceof BreakFault && isQuick(each))
+              .filter(each -> each.fault().target().equals(target()))
+              .toList();
+      return all.subList(Math.max(0, all.size() - MOST_EARLIER_CALLS), all.size());
+    }
+
+    /** The restart of the caller could repair what only the tests would see. */
+    @Override
+    public boolean endsBatch(Batch batch) {
+      return step.restartsCaller() || !batch.faults().allMatch(Fault::hasFirstLook);
+    }
+
+    /** A write can be lost in one request and only late in another, so each must show its loss. */
+    @Override
+    public boolean vouchesFor(Fault other, Diagnosis finding) {
+      return other instanceof BreakFault call
+          && (finding.symptom() != Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE
+              || call.step.call().request().equals(step.call().request()));
+    }
+  }
+
+  /** More broken calls than these leak enough to empty most pools. */
+  private static final int MOST_EARLIER_CALLS = 40;
+
   /**
    * With the start of a stack, and a repeat on a fresh copy, a search then takes about ten minutes.
    */
@@ -68,6 +133,9 @@ final class CallQueue {
 
   private int learnedStarts;
 
+  /** The copy that takes the first looks. */
+  private Optional<Copy> breaker = Optional.empty();
+
   /**
    * Plans the calls of a search.
    *
@@ -87,19 +155,103 @@ final class CallQueue {
     return (BreakCall) call.fault().steps().get(0);
   }
 
-  static boolean isQuick(Question call) {
+  private static boolean isQuick(Question call) {
     return !stepOf(call).way().isLasting() && !stepOf(call).restartsCaller();
   }
 
   private void add(BreakCall step) {
-    questions.add(new Question(Question.Fault.of(step, limit)));
+    questions.add(new Question(new BreakFault(step, limit)));
   }
 
   private void note(String words) {
     output.accept(new Command.Note(words));
   }
 
-  void learned(CallMap map) {
+  @Override
+  public boolean hasWork(Situation now) {
+    return nextLook().isPresent() || now.jobs().anyMatch(Job.LearnStart.class::isInstance);
+  }
+
+  /** Where flows spare the tests, a copy that waits for a lost write leaves the rest to another. */
+  @Override
+  public boolean wantsCopy(Situation now) {
+    return breaker
+            .filter(each -> each.state() != Copy.State.ENDING)
+            .filter(each ->
+                !now.sparesRuns()
+                    || each.trial().filter(trial -> trial.question().isSuspected()).isEmpty())
+            .isEmpty()
+        && nextLook().isPresent();
+  }
+
+  /** One copy breaks the calls, and one repeats a suspicion. */
+  @Override
+  public int reservedCopies() {
+    return nextLook().isPresent() ? 2 : 0;
+  }
+
+  @Override
+  public boolean keeps(Copy copy) {
+    return breaker.equals(Optional.of(copy)) && nextLook().isPresent();
+  }
+
+  @Override
+  public Optional<Offer> offer(Copy copy, Situation now) {
+    Optional<Job> look =
+        breaker.equals(Optional.of(copy)) || wantsCopy(now) ? nextLook() : Optional.empty();
+    if (look.isPresent() && (now.hasRoomFor(this) || now.isTurnOf(this))) {
+      Rank rank = now.hasRoomFor(this) ? Rank.OWN_COPY : Rank.NEXT_QUESTION;
+      return Optional.of(new Offer(rank, () -> take(look.get(), copy)));
+    }
+    return now.isTurnOf(this)
+        ? nextHold().map(hold -> new Offer(Rank.NEXT_QUESTION, () -> hold))
+        : Optional.empty();
+  }
+
+  private Job take(Job look, Copy copy) {
+    breaker = Optional.of(copy);
+    // The copy runs the tests first, and is offered the job again.
+    if (look instanceof Job.LearnStart start && copy.batch.isEmpty()) {
+      unlearned.remove(start.service());
+      learnedStarts++;
+    }
+    return look;
+  }
+
+  @Override
+  public void hear(Job job, CopyEvent news) {
+    if (news instanceof CopyEvent.Learned learned && job instanceof Job.LearnCalls) {
+      learned(learned.calls());
+    } else if (news instanceof CopyEvent.LearnedStart start) {
+      learnedStart(start.calls());
+    }
+  }
+
+  @Override
+  public void learn(Report report) {
+    switch (report.job()) {
+      case Job.LearnCalls _ when !report.isPass() -> failedToLearn(report.result());
+      case Job.LearnStart start when !report.isPass() -> failedToLearn(start, report.result());
+      case Job.Trial trial when trial.question().fault() instanceof BreakFault ->
+          learn(trial, report);
+      default -> {}
+    }
+  }
+
+  @Override
+  public void spend(long nanos, List<Job> running) {
+    if (running.stream()
+        .anyMatch(job -> job.patience() == Patience.FIRST_LOOK && !job.isOverlap())) {
+      looks.spend(nanos);
+    }
+  }
+
+  @Override
+  public void takeNoMore() {
+    looks.stop();
+  }
+
+  private void learned(CallMap map) {
     if (entries.isPresent() || !looks.arePlanned()) {
       return;
     }
@@ -142,13 +294,8 @@ final class CallQueue {
         .ifPresent(why -> note("no call is broken, since " + why));
   }
 
-  void begin(Job.LearnStart job) {
-    unlearned.remove(job.service());
-    learnedStarts++;
-  }
-
   /** Hears the calls that a service makes only once. */
-  void learnedStart(List<CallMap.Entry> once) {
+  private void learnedStart(List<CallMap.Entry> once) {
     List<BreakCall> steps = looks.chooseMore(CallOrder.ofStart(once), questions.size());
     steps.forEach(this::add);
     entries =
@@ -163,7 +310,7 @@ final class CallQueue {
     noteObstacle();
   }
 
-  void failedToLearn(Job.LearnStart job, RecoveryResult why) {
+  private void failedToLearn(Job.LearnStart job, RecoveryResult why) {
     note(
         "the calls that %s makes only once are not broken. %s"
             .formatted(job.service(), why.words()));
@@ -175,15 +322,9 @@ final class CallQueue {
     return obstacle;
   }
 
-  FirstLooks<BreakCall> looks() {
-    return looks;
-  }
-
-  /**
-   * Estimates how long the first looks will go on. Each takes two runs of the tests, and some a
-   * start.
-   */
-  Duration timeLeft(Baseline first) {
+  /** Each takes two runs of the tests, and some a start. */
+  @Override
+  public Duration timeOfLooks(Baseline first) {
     Duration needed =
         Duration.ofNanos(2 * first.runNanos())
             .plusSeconds(1)
@@ -194,7 +335,10 @@ final class CallQueue {
                     .multipliedBy(
                         unlearned.size()
                             + waiting().filter(each -> stepOf(each).restartsCaller()).count()));
-    return looks.timeLeft(needed);
+    long holds = waiting().filter(each -> stepOf(each).way().isLasting()).count();
+    return looks.timeLeft(
+        needed.plus(BrokenCall.HOLD.multipliedBy(holds)),
+        holds > 0 ? OVERTIME_OF_HOLDS : Duration.ZERO);
   }
 
   private Stream<Question> waiting() {
@@ -228,7 +372,7 @@ final class CallQueue {
   }
 
   /** Returns the next job of the copy that takes first looks. */
-  Optional<Job> nextLook() {
+  private Optional<Job> nextLook() {
     if (entries.isEmpty()) {
       return Optional.<Job>of(new Job.LearnCalls())
           .filter(any -> looks.arePlanned() && looks.goOn());
@@ -280,7 +424,7 @@ final class CallQueue {
   }
 
   /** Returns a job that mostly waits, and so can run beside that copy. */
-  Optional<Job> nextHold() {
+  private Optional<Job> nextHold() {
     return waiting()
         .filter(each -> stepOf(each).way().isLasting())
         .findFirst()
@@ -288,7 +432,7 @@ final class CallQueue {
   }
 
   /** Hears that a copy could not learn the calls. */
-  void failedToLearn(RecoveryResult why) {
+  private void failedToLearn(RecoveryResult why) {
     if (entries.isEmpty() && looks.arePlanned()) {
       entries = Optional.of(List.of());
       hasHiddenCalls = true;
@@ -299,8 +443,9 @@ final class CallQueue {
     }
   }
 
-  /** Forgets a failure to learn the calls, so that a copy tries again. Returns its note. */
-  Optional<String> beginAgain() {
+  /** Forgets a failure to learn the calls, so that a copy tries again. */
+  @Override
+  public Optional<String> beginAgain() {
     Optional<String> outdated = looks.beginAgain();
     if (outdated.isPresent()) {
       entries = Optional.empty();
@@ -310,7 +455,7 @@ final class CallQueue {
   }
 
   /** Hears how the trial of a broken call has ended. */
-  void learn(Job.Trial trial, Report report) {
+  private void learn(Job.Trial trial, Report report) {
     if (report
         .finding()
         .filter(found -> found.symptom() == Diagnosis.Symptom.CRASHES)

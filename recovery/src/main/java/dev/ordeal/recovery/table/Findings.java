@@ -44,7 +44,7 @@ final class Findings {
   /** Shows the failure of an open question, if it is understood and has been seen twice. */
   void explainIfRepeated(Question question, List<Question> alike) {
     int failures =
-        question.isCall()
+        question.hasFirstLook()
             ? question.suspectedTrials()
             : alike.stream()
                 .filter(other -> other.isOpen() || other.isConfirmed())
@@ -52,7 +52,7 @@ final class Findings {
                 .sum();
     // One trial of an overlap has already shown its harm twice.
     Optional<Diagnosis> likely =
-        question.likelyDiagnosis().filter(any -> failures >= 2 || question.isOverlap());
+        question.likelyDiagnosis().filter(any -> failures >= 2 || question.fault().repeatsItself());
     if (likely.isPresent() && shown.add(likely.get().group())) {
       named.add(question);
       question.markShown();

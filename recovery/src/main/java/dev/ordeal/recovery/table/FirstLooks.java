@@ -145,7 +145,9 @@ final class FirstLooks<S> {
   }
 
   /** Returns how long they will go on, if the rest needs this long. */
-  Duration timeLeft(Duration needed) {
-    return goOn() ? Collections.min(List.of(needed, budget.minus(spent))) : Duration.ZERO;
+  Duration timeLeft(Duration needed, Duration overtime) {
+    return goOnWith(overtime)
+        ? Collections.min(List.of(needed, budget.plus(overtime).minus(spent)))
+        : Duration.ZERO;
   }
 }

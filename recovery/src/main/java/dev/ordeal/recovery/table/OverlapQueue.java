@@ -2,6 +2,7 @@ package dev.ordeal.recovery.table;
 
 import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.Patience;
 import dev.ordeal.recovery.overlaps.OverlapFate;
 import dev.ordeal.recovery.overlaps.OverlapMap;
 import dev.ordeal.recovery.overlaps.OverlapOrder;
@@ -10,7 +11,9 @@ import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.OverlapRow;
 import dev.ordeal.report.search.OverlapTable;
 import dev.ordeal.runner.cells.RecoveryResult;
+import dev.ordeal.runner.cells.ServiceFault;
 import dev.ordeal.runner.walk.Call;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.runner.walk.WalkStep.Overlap;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +31,53 @@ import java.util.stream.Stream;
 /**
  * The ways in which requests can overlap, and the order and time in which they get a first look.
  */
-final class OverlapQueue {
+final class OverlapQueue implements QuestionQueue {
+
+  /** One way in which the copy of a request overlaps others. */
+  private record OverlapFault(Overlap step) implements Fault {
+
+    @Override
+    public String name() {
+      return "overlap of %s with %s"
+          .formatted(target(), step.isTwin() ? "its copy" : step.until().words());
+    }
+
+    @Override
+    public String target() {
+      return step.request().words();
+    }
+
+    @Override
+    public ServiceFault.Group group() {
+      return ServiceFault.Group.OVERLAP;
+    }
+
+    @Override
+    public List<WalkStep> steps() {
+      return List.of(step);
+    }
+
+    @Override
+    public List<WalkStep> undisturbed() {
+      return steps();
+    }
+
+    @Override
+    public boolean repeatsItself() {
+      return true;
+    }
+
+    @Override
+    public List<Question> contributors(List<Question> served) {
+      return List.of();
+    }
+
+    @Override
+    public boolean endsBatch(Batch batch) {
+      return !batch.faults().allMatch(Fault::hasFirstLook);
+    }
+  }
+
   private static final Duration BUDGET = Duration.ofMinutes(4);
 
   /** Each copy on which the tests no longer pass costs a start. */
@@ -45,6 +94,9 @@ final class OverlapQueue {
   private final List<Overlap> leftOut = new ArrayList<>();
 
   private Optional<OverlapMap> map = Optional.empty();
+
+  /** The copy that takes the first looks. It has had no fault, which could cause an error. */
+  private Optional<Copy> overlapper = Optional.empty();
 
   /**
    * Plans the overlaps of a search.
@@ -64,7 +116,62 @@ final class OverlapQueue {
     output.accept(new Command.Note(words));
   }
 
-  void learned(OverlapMap requests) {
+  @Override
+  public boolean wantsCopy(Situation now) {
+    return overlapper.filter(each -> each.state() != Copy.State.ENDING).isEmpty()
+        && hasLooks()
+        && (now.hasRoomFor(this) || now.isTurnOf(this));
+  }
+
+  @Override
+  public Optional<Offer> offer(Copy copy, Situation now) {
+    boolean isOwn = overlapper.equals(Optional.of(copy));
+    if (!(isOwn ? hasLooks() : copy.served().isEmpty() && wantsCopy(now))
+        || now.before(this).anyMatch(kind -> kind.keeps(copy))) {
+      return Optional.empty();
+    }
+    Rank rank = isOwn && now.hasRoomFor(this) ? Rank.OWN_COPY : Rank.BEFORE_ANY_FAULT;
+    return Optional.of(new Offer(rank, () -> take(copy)));
+  }
+
+  /** On the control, the findings of overlaps come before any other copy has started. */
+  @Override
+  public Optional<Job> takeWithoutFault(Copy control) {
+    return hasLooks() ? Optional.of(take(control)) : Optional.empty();
+  }
+
+  @Override
+  public void hear(Job job, CopyEvent news) {
+    if (news instanceof CopyEvent.Learned learned && job instanceof Job.LearnCalls) {
+      learned(learned.requests());
+    } else if (news instanceof CopyEvent.Overlapped ended
+        && job instanceof Job.Trial trial
+        && trial.kind() == Job.Kind.SHARED) {
+      learn(trial.question(), ended);
+    }
+  }
+
+  @Override
+  public void learn(Report report) {
+    if (report.job() instanceof Job.LearnCalls && !report.isPass()) {
+      failedToLearn(report.result());
+    }
+  }
+
+  @Override
+  public void spend(long nanos, List<Job> running) {
+    if (running.stream()
+        .anyMatch(job -> job.patience() == Patience.FIRST_LOOK && job.isOverlap())) {
+      looks.spend(nanos);
+    }
+  }
+
+  @Override
+  public void takeNoMore() {
+    looks.stop();
+  }
+
+  private void learned(OverlapMap requests) {
     if (map.isEmpty() && looks.arePlanned()) {
       map = Optional.of(requests);
       requests.remark().ifPresent(this::note);
@@ -92,7 +199,7 @@ final class OverlapQueue {
   }
 
   /** Hears that a copy could not learn the calls. */
-  void failedToLearn(RecoveryResult why) {
+  private void failedToLearn(RecoveryResult why) {
     if (map.isEmpty() && looks.arePlanned()) {
       String words = "no requests are overlapped. " + why.words();
       looks.failedToLearn(words);
@@ -100,25 +207,31 @@ final class OverlapQueue {
     }
   }
 
-  /** Forgets a failure to learn the calls, so that a copy tries again. Returns its note. */
-  Optional<String> beginAgain() {
+  /** Forgets a failure to learn the calls, so that a copy tries again. */
+  @Override
+  public Optional<String> beginAgain() {
     Optional<String> outdated = looks.beginAgain();
     map = map.filter(any -> outdated.isEmpty());
     return outdated;
   }
 
-  FirstLooks<Overlap> looks() {
-    return looks;
+  boolean haveFailedToLearn() {
+    return looks.haveFailedToLearn();
   }
 
-  /** Estimates how long the first looks will go on. Each takes about two runs of the tests. */
-  Duration timeLeft(Baseline first) {
+  /** Each takes about two runs of the tests. */
+  @Override
+  public Duration timeOfLooks(Baseline first) {
     Duration needed = Duration.ofNanos(2 * first.runNanos()).multipliedBy(waiting.size());
-    return looks.timeLeft(needed);
+    return looks.timeLeft(needed, Duration.ZERO);
   }
 
-  /** Returns whether a copy has anything to do here. */
-  boolean hasWork() {
+  @Override
+  public boolean hasWork(Situation now) {
+    return hasLooks();
+  }
+
+  private boolean hasLooks() {
     return unbegun().isPresent()
         || (looks.goOn() && looks.arePlanned() && (map.isEmpty() || !waiting.isEmpty()));
   }
@@ -130,13 +243,13 @@ final class OverlapQueue {
         .findFirst();
   }
 
-  /** Returns the next job, if it {@link #hasWork has any}. */
-  Job take() {
+  private Job take(Copy copy) {
+    overlapper = Optional.of(copy);
     if (map.isEmpty()) {
       return new Job.LearnCalls();
     }
     if (unbegun().isEmpty()) {
-      questions.add(new Question(Question.Fault.of(waiting.remove(0))));
+      questions.add(new Question(new OverlapFault(waiting.removeFirst())));
     }
     return unbegun().orElseThrow().trial(Job.Kind.SHARED);
   }
@@ -144,7 +257,7 @@ final class OverlapQueue {
   /**
    * Hears what has become of a first look, and drops the overlaps that would only show the same.
    */
-  void learn(Question question, CopyEvent.Overlapped ended) {
+  private void learn(Question question, CopyEvent.Overlapped ended) {
     fates.put(question, ended.fate());
     Overlap step = stepOf(question);
     Predicate<Overlap> isOfRequest = each -> each.request().name().equals(step.request().name());

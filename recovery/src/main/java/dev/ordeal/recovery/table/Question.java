@@ -1,18 +1,13 @@
 package dev.ordeal.recovery.table;
 
-import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.recovery.Patience;
 import dev.ordeal.recovery.table.Job.Kind;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
 import dev.ordeal.runner.cells.RecoveryResult.Outcome;
-import dev.ordeal.runner.cells.RecoveryTrials;
-import dev.ordeal.runner.cells.RecoveryTrials.Cell;
 import dev.ordeal.runner.cells.ServiceFault;
-import dev.ordeal.runner.walk.Call;
 import dev.ordeal.runner.walk.WalkStep;
-import dev.ordeal.runner.walk.WalkStep.BreakCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -29,56 +24,6 @@ import java.util.stream.Stream;
  * start. It holds the trials of that fault so far, and says what follows from them.
  */
 public final class Question {
-  /**
-   * The fault of a question.
-   *
-   * @param target the service that gets it, its action, or the two services of its call
-   * @param undisturbed the same fault, with no run of the tests during or just after it
-   * @param cell its place in the table; empty for a call
-   */
-  public record Fault(
-      String name,
-      String target,
-      ServiceFault.Group group,
-      List<WalkStep> steps,
-      List<WalkStep> undisturbed,
-      Optional<Cell> cell) {
-    static Fault of(Cell cell, RecoveryTrials trials, Duration limit) {
-      return new Fault(
-          cell.name(),
-          cell.action().map(ActionFault::word).orElse(cell.service().name()),
-          cell.fault().group(),
-          trials.steps(cell),
-          trials.undisturbedSteps(cell, limit),
-          Optional.of(cell));
-    }
-
-    static Fault of(WalkStep.Overlap step) {
-      String request = step.request().words();
-      return new Fault(
-          "overlap of %s with %s"
-              .formatted(request, step.isTwin() ? "its copy" : step.until().words()),
-          request,
-          ServiceFault.Group.OVERLAP,
-          List.of(step),
-          List.of(step),
-          Optional.empty());
-    }
-
-    static Fault of(BreakCall step, Duration limit) {
-      String pair = step.call().caller() + " to " + step.call().dependency();
-      return new Fault(
-          "call from %s (%s), %s".formatted(pair, step.call().words(), step.way().heading()),
-          pair,
-          ServiceFault.Group.BROKEN_CALL,
-          List.of(step),
-          List.of(
-              new BreakCall(step.way(), step.call(), step.position(), 0, 1),
-              new WalkStep.Wait(limit.toNanos())),
-          Optional.empty());
-    }
-  }
-
   /** A result that is settled, and the trial that has shown it. */
   public record Answer(RecoveryResult result, Report trial) {}
 
@@ -122,17 +67,8 @@ public final class Question {
     return fault;
   }
 
-  /** Returns whether it breaks a call, or holds one for an overlap. */
-  boolean isCall() {
-    return fault.cell().isEmpty();
-  }
-
-  boolean isOverlap() {
-    return fault.group() == ServiceFault.Group.OVERLAP;
-  }
-
-  boolean isAction() {
-    return fault.group() == ServiceFault.Group.ACTION;
+  boolean hasFirstLook() {
+    return fault.hasFirstLook();
   }
 
   boolean isFirstStart() {
@@ -144,14 +80,12 @@ public final class Question {
     return fault.group() == other.fault.group() && fault.target().equals(other.fault.target());
   }
 
-  /**
-   * Returns one of its trials. A broken call leaves the stack working, so none awaits it between.
-   */
+  /** Returns one of its trials. Nothing is awaited after an earlier fault with a first look. */
   Job.Trial trial(Kind kind) {
     List<WalkStep> steps = new ArrayList<>();
     for (Question each : kind == Kind.AFTER_EARLIER ? earlier : List.<Question>of()) {
       steps.addAll(each.fault.steps());
-      if (!isCall()) {
+      if (!hasFirstLook()) {
         steps.add(new WalkStep.AwaitSuite());
       }
     }
@@ -166,7 +100,7 @@ public final class Question {
   void begin(Kind kind, List<Question> served) {
     begun.add(kind);
     if (kind == Kind.SHARED) {
-      earlier = served;
+      earlier = fault.contributors(served);
     }
   }
 
@@ -250,7 +184,7 @@ public final class Question {
    * copy.
    */
   boolean mayJoinBatch() {
-    return !hasBegun() && largestBatch > 1 && !isAction() && !isFirstStart();
+    return !hasBegun() && largestBatch > 1 && !fault.endsItsCopy();
   }
 
   /**
@@ -323,30 +257,19 @@ public final class Question {
         && Stream.of(Kind.SHARED, Kind.RESTARTS, Kind.AGAIN).anyMatch(begun::contains);
   }
 
-  /**
-   * Returns whether the first looks at two calls have shown the same failure. A write can be lost
-   * in one request and only late in another, so each request must show its own loss.
-   */
+  /** Returns whether the first looks at two questions have shown the same failure. */
   boolean failsLike(Question other) {
-    return isCall()
-        && !isOverlap()
-        && isLike(other)
-        && failureAtFirstLook().isPresent()
-        && failureAtFirstLook().equals(other.failureAtFirstLook());
+    return isLike(other)
+        && failureAtFirstLook()
+            .filter(found -> fault.vouchesFor(other.fault, found))
+            .map(Diagnosis::group)
+            .filter(group ->
+                other.failureAtFirstLook().map(Diagnosis::group).equals(Optional.of(group)))
+            .isPresent();
   }
 
-  private record Likeness(String group, Optional<Call.Request> request) {}
-
-  private Optional<Likeness> failureAtFirstLook() {
-    Call call = ((BreakCall) fault.steps().get(0)).call();
-    return report(Kind.SHARED)
-        .filter(look -> look.outcome().isFailure())
-        .flatMap(Report::finding)
-        .map(found ->
-            new Likeness(
-                found.group(),
-                call.request()
-                    .filter(any -> found.symptom() == Diagnosis.Symptom.CONFIRMS_A_LOST_WRITE)));
+  private Optional<Diagnosis> failureAtFirstLook() {
+    return report(Kind.SHARED).filter(look -> look.outcome().isFailure()).flatMap(Report::finding);
   }
 
   private boolean mayBeLeftovers(Report report) {
@@ -356,12 +279,12 @@ public final class Question {
   /** Returns the trial that it will need if the one that is suspected now goes on failing. */
   Optional<Kind> likelyNeed() {
     // A first look restarts the services itself.
-    Optional<Report> restarts = report(isCall() ? Kind.SHARED : Kind.RESTARTS);
+    Optional<Report> restarts = report(hasFirstLook() ? Kind.SHARED : Kind.RESTARTS);
     if (restarts.filter(this::mayBeLeftovers).isPresent() && hasBegun(Kind.ALONE)) {
       return Optional.of(Kind.UNDISTURBED)
           .filter(kind -> !reports.containsKey(Kind.ALONE) && !hasBegun(kind));
     }
-    Kind waiting = hasBegun(Kind.ALONE) && !isCall() ? Kind.ALONE : Kind.SHARED;
+    Kind waiting = hasBegun(Kind.ALONE) && !hasFirstLook() ? Kind.ALONE : Kind.SHARED;
     return Optional.of(waiting == Kind.SHARED ? Kind.ALONE : Kind.RESTARTS)
         .filter(kind ->
             suspected.contains(waiting) && !reports.containsKey(waiting) && !hasBegun(kind));
@@ -382,7 +305,8 @@ public final class Question {
     if (hasBegun(Kind.SHARED) && shared.filter(report -> !report.isPass()).isEmpty()) {
       return shared.map(this::passed).orElse(new Try(Kind.SHARED));
     }
-    if (isOverlap() && shared.filter(look -> look.outcome() == Outcome.UNCLEAR).isPresent()) {
+    if (fault.repeatsItself()
+        && shared.filter(look -> look.outcome() == Outcome.UNCLEAR).isPresent()) {
       return new Believe(shared.get()); // A repeat would only spoil another copy.
     }
     if (!reports.containsKey(Kind.ALONE)) {
@@ -453,7 +377,7 @@ public final class Question {
   /** Returns the earlier question at which a trial has failed before it reached its own fault. */
   Optional<Question> failedEarlier(Report afterEarlier) {
     return earlier.stream()
-        .filter(any -> !isCall())
+        .filter(any -> !hasFirstLook())
         .skip(afterEarlier.results().size() - 1L)
         .findFirst();
   }

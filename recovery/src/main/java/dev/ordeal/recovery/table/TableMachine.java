@@ -10,7 +10,9 @@ import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
 import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import dev.ordeal.runner.walk.WalkStep;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,8 +25,8 @@ public final class TableMachine {
   /** A further copy shares the machine, and so gets this many times as long as the first. */
   private static final int SLOWER_START = 4;
 
-  /** One copy breaks all calls, and so gets as much time at the tests as this many with cells. */
-  private static final double SHARE_OF_CALLS = 4;
+  /** How long it takes to remove the copies and write the page, on a busy machine. */
+  private static final Duration REMOVAL = Duration.ofSeconds(20);
 
   /** What holds from one beginning of the table to the next. */
   private final class Beginning {
@@ -50,7 +52,13 @@ public final class TableMachine {
 
     Beginning(Optional<String> proof, WalkStep.WatchSuite firstControl) {
       this.proof = proof;
-      dispatcher = new Dispatcher(planner, calls, overlaps, firstControl, TableMachine.this::give);
+      dispatcher =
+          new Dispatcher(
+              planner,
+              queues,
+              TableMachine.this::startSavesTime,
+              firstControl,
+              TableMachine.this::give);
       lessons.ifPresent(dispatcher::use);
     }
   }
@@ -67,7 +75,7 @@ public final class TableMachine {
 
   private final TablePlanner planner;
   private final CallQueue calls;
-  private final OverlapQueue overlaps;
+  private final List<QuestionQueue> queues;
   private final Remedies remedies;
   private final DataReuse data = new DataReuse(this::give);
   private final TableResults results;
@@ -95,7 +103,8 @@ public final class TableMachine {
     startNanos = now;
     planner = new TablePlanner(plan.recoveryLimit(), this::give);
     calls = new CallQueue(plan.calls(setup.stack()), plan.most(), plan.recoveryLimit(), this::give);
-    overlaps = new OverlapQueue(plan.overlaps(setup.stack()), plan.most(), this::give);
+    OverlapQueue overlaps = new OverlapQueue(plan.overlaps(setup.stack()), plan.most(), this::give);
+    queues = List.of(new CellQueue(planner), new FirstStartQueue(planner), calls, overlaps);
     remedies = new Remedies(copies, this::give);
     results = new TableResults(plan, planner, calls, overlaps, copies, commands::add);
     results.plan(setup.stack());
@@ -128,11 +137,9 @@ public final class TableMachine {
 
   /** Takes an event and its time, and returns the commands that follow from it. */
   public List<Command> on(Event event, long nanos) {
-    if (plan.timeLimit().isEmpty() && dispatcher().looksAtCalls()) {
-      calls.looks().spend(nanos - now);
-    }
-    if (plan.timeLimit().isEmpty() && dispatcher().looksAtOverlaps()) {
-      overlaps.looks().spend(nanos - now);
+    if (plan.timeLimit().isEmpty()) {
+      List<Job> running = dispatcher().situation().jobs().toList();
+      queues.forEach(kind -> kind.spend(nanos - now, running));
     }
     now = nanos;
     if (hear(event) && !isFinished) {
@@ -198,20 +205,12 @@ public final class TableMachine {
       results.taught(taught.lessons().flows());
     } else if (news instanceof CopyEvent.Sends sends) {
       results.sends(sends.traffic());
-    } else if (news instanceof CopyEvent.Learned learned
-        && copy.job().filter(Job.LearnCalls.class::isInstance).isPresent()) {
-      calls.learned(learned.calls());
-      overlaps.learned(learned.requests());
-    } else if (news instanceof CopyEvent.LearnedStart start) {
-      calls.learnedStart(start.calls());
-    } else if (news instanceof CopyEvent.Overlapped ended) {
-      copy.trial()
-          .filter(trial -> trial.kind() == Job.Kind.SHARED)
-          .ifPresent(trial -> overlaps.learn(trial.question(), ended));
     } else if (news instanceof CopyEvent.Says says
         && !copy.isFurther
         && dispatcher().copies().size() == 1) {
       give(new Command.Say(says.words()));
+    } else {
+      copy.job().ifPresent(job -> queues.forEach(kind -> kind.hear(job, news)));
     }
     return false;
   }
@@ -220,12 +219,7 @@ public final class TableMachine {
   private void advance() {
     planner.showFindings();
     dispatcher().setTimes(now - startNanos, Math.max(firstStartNanos, present.lastLaunchNanos));
-    if (dispatcher().hasBegunFault()
-        && plan.timeLimit().filter(limit -> now - startNanos >= limit.toNanos()).isPresent()) {
-      planner.takeNoMore();
-      calls.looks().stop();
-      overlaps.looks().stop();
-    }
+    plan.timeLimit().ifPresent(this::keepTo);
     for (Copy copy : dispatcher().copies()) {
       Optional<Job> job =
           copy.awaitsJob && !data.isTaking() && (copy.isFresh() || !present.isMeasuring)
@@ -237,7 +231,9 @@ public final class TableMachine {
         give(new Command.Run(copy, job.get(), copy.runsTestsLater));
       }
     }
-    for (Optional<Copy> next = addCopy(); next.isPresent(); next = addCopy()) {
+    for (Optional<Copy> next = dispatcher().addCopy(now);
+        next.isPresent();
+        next = dispatcher().addCopy(now)) {
       next.get().hasKeptData = data.isInUse() && !next.get().isOfFirstStart();
       give(
           new Command.Launch(
@@ -254,19 +250,40 @@ public final class TableMachine {
     }
   }
 
+  /**
+   * Ends the search within a tenth of its limit. The last question begins early enough to be
+   * watched, or to leave a suspicion its repeat on a fresh copy.
+   */
+  private void keepTo(Duration limit) {
+    long left = nanosLeft(limit);
+    long needed =
+        present.baseline.map(first -> first.watchLength().toNanos()).orElse(0L)
+            + (planner.open().anyMatch(Question::isSuspected) ? present.lastLaunchNanos : 0);
+    if (dispatcher().hasBegunFault() && (now - startNanos >= limit.toNanos() || left <= needed)) {
+      queues.forEach(QuestionQueue::takeNoMore);
+    }
+    if (left <= 0 && !isStopped) {
+      if (present.baseline.isEmpty() && !dispatcher().copies().isEmpty()) {
+        results.note("the time limit was reached while Ordeal was " + status());
+      }
+      hear(new Event.Stop());
+    }
+  }
+
+  private long nanosLeft(Duration limit) {
+    long removal = Math.min(REMOVAL.toNanos(), limit.toNanos() / 5);
+    return limit.toNanos() + limit.toNanos() / 10 - removal - (now - startNanos);
+  }
+
   /** A start slows the other copies down, and must leave its own the time for a cell. */
-  private Optional<Copy> addCopy() {
-    return dispatcher()
-        .addCopy(
-            () ->
-                present.baseline.stream()
-                    .allMatch(first ->
-                        estimate(first)
-                                .ofCells(dispatcher().workers())
-                                .minus(first.watchLength())
-                                .toNanos()
-                            > 2 * present.lastLaunchNanos),
-            now);
+  private boolean startSavesTime() {
+    return present.baseline.stream()
+        .allMatch(first ->
+            estimate(first)
+                    .ofCells(dispatcher().situation().workers())
+                    .minus(first.watchLength())
+                    .toNanos()
+                > 2 * present.lastLaunchNanos);
   }
 
   private void keepInformed(Copy copy) {
@@ -298,8 +315,7 @@ public final class TableMachine {
         /* keepsPasses= */ unfit
             .filter(why -> why.result().outcome() == Outcome.CANNOT_FAIL)
             .isEmpty());
-    calls.beginAgain().ifPresent(results::withdraw);
-    overlaps.beginAgain().ifPresent(results::withdraw);
+    queues.forEach(kind -> kind.beginAgain().ifPresent(results::withdraw));
     results.plan(setup.stack());
     Optional<String> proof = remedy.get().proof();
     present =
@@ -474,29 +490,34 @@ public final class TableMachine {
 
   private void requestTurn(Copy copy, Urgency urgency) {
     takesTurns = true;
-    boolean isAfterCells = plan.timeLimit().isPresent() && !dispatcher().hasAllCells();
-    double share = dispatcher().isOverlapper(copy) ? SHARE_OF_CALLS / 2 : SHARE_OF_CALLS;
-    if (!copy.hasHadCalls() || isAfterCells) {
-      share = copy.hasHadCalls() ? 1 / SHARE_OF_CALLS : 1;
-    }
-    present.turns.request(copy, urgency, share, () -> give(new Command.GrantTurn(copy)), now);
+    present.turns.request(copy, urgency, () -> give(new Command.GrantTurn(copy)), now);
   }
 
   private TimeLeft estimate(Baseline first) {
-    return new TimeLeft(planner, calls, overlaps, dispatcher(), first, takesTurns, now);
+    return new TimeLeft(planner, dispatcher().situation(), first, takesTurns, now);
   }
 
   /** Says how far the search is. */
   public TableProgress progress() {
     return new TableProgress(
         status(),
-        present.baseline.map(first -> estimate(first).ofAll()),
+        present.baseline.map(first -> withinLimit(estimate(first).ofAll())),
         dispatcher().copies().stream()
             .flatMap(each -> each.trial().stream())
             .flatMap(trial -> trial.question().fault().cell().stream())
             .map(cell -> new TableProgress.Running(cell.service().name(), cell.column()))
             .collect(Collectors.toSet()),
         planner.pendingFindings());
+  }
+
+  private TableProgress.Range withinLimit(TableProgress.Range range) {
+    return plan.timeLimit()
+        .map(limit -> Duration.ofNanos(Math.max(0, nanosLeft(limit))))
+        .map(left ->
+            new TableProgress.Range(
+                Collections.min(List.of(range.least(), left)),
+                Collections.min(List.of(range.most(), left))))
+        .orElse(range);
   }
 
   private String status() {

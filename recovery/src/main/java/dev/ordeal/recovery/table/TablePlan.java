@@ -32,6 +32,6 @@ public interface TablePlan {
 
   Duration recoveryLimit();
 
-  /** Returns the time after which no further question begins, if the user has set one. */
+  /** Returns how long the search may take, if the user has said so. */
   Optional<Duration> timeLimit();
 }

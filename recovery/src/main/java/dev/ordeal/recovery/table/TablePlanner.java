@@ -66,9 +66,10 @@ final class TablePlanner {
     List<Question> cells =
         order.stream()
             .map(cell ->
-                find(cell).orElseGet(() -> new Question(Question.Fault.of(cell, trials, limit))))
+                find(cell)
+                    .orElseGet(() -> new Question(CellQueue.CellFault.of(cell, trials, limit))))
             .toList();
-    questions.removeIf(each -> !each.isCall());
+    questions.removeIf(each -> !each.hasFirstLook());
     questions.addAll(0, cells);
   }
 
@@ -85,7 +86,7 @@ final class TablePlanner {
     all()
         .filter(each -> !each.isConfirmed() && !(keepsPasses && each.isSettledAs(Outcome::isPass)))
         .forEach(Question::forget);
-    questions.removeIf(each -> each.isCall() && !each.hasBegun());
+    questions.removeIf(each -> each.hasFirstLook() && !each.hasBegun());
   }
 
   /**
@@ -102,7 +103,7 @@ final class TablePlanner {
             .filter(any -> hasFailed);
     suspicion.ifPresent(any -> failedBatches.add(all));
     all.forEach(each -> each.retryWithin(all.size() / SMALLER_BATCH, suspicion));
-    questions.removeIf(each -> each.isCall() && !each.hasBegun());
+    questions.removeIf(each -> each.hasFirstLook() && !each.hasBegun());
   }
 
   /** Begins no further cell. Those that have begun still get all their trials. */
@@ -266,7 +267,7 @@ final class TablePlanner {
                 case UNDISTURBED ->
                     ": no restart helped; repeating it, with no run of the tests during or just after the fault";
               });
-    } else if (question.isCall()) {
+    } else if (question.hasFirstLook()) {
       questions.add(question);
     }
     question.begin(trial.kind(), served);
@@ -280,7 +281,7 @@ final class TablePlanner {
   void suspect(Job.Trial trial, List<String> evidence) {
     Question question = trial.question();
     // A first look at a call is brief, and often wrong.
-    if (question.suspect(trial.kind(), String.join(" ", evidence)) && !question.isCall()) {
+    if (question.suspect(trial.kind(), String.join(" ", evidence)) && !question.hasFirstLook()) {
       findings.suspected(question, evidence, alike(question).toList());
     }
   }

@@ -7,6 +7,7 @@ import dev.ordeal.recovery.EgressNotes;
 import dev.ordeal.recovery.TrafficNote;
 import dev.ordeal.recovery.flows.Flows;
 import dev.ordeal.report.search.CallRow;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.OverlapRow;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.runner.cells.RecoveryResult;
@@ -217,6 +218,18 @@ public final class TableResults {
     return planner.all().filter(each -> each.answer().isPresent());
   }
 
+  /** Returns a trial of each failure that is suspected, and has no answer. */
+  public List<Job.Trial> unconfirmed() {
+    Set<String> causes = new HashSet<>();
+    return planner
+        .all()
+        .filter(Question::isSuspected)
+        .filter(each ->
+            causes.add(each.likelyDiagnosis().map(Diagnosis::group).orElse(each.fault().name())))
+        .map(each -> each.trial(Job.Kind.ALONE))
+        .toList();
+  }
+
   public RecoveryTally tally() {
     return tally;
   }
@@ -257,7 +270,7 @@ public final class TableResults {
   /** Says how much time would do for those, unless no call can be broken at all. */
   public Optional<String> shortfall(Duration took) {
     List<String> untried = untried();
-    if (untried.isEmpty() || whyNoCalls().isPresent() || overlaps.looks().haveFailedToLearn()) {
+    if (untried.isEmpty() || whyNoCalls().isPresent() || overlaps.haveFailedToLearn()) {
       return Optional.empty();
     }
     Duration more =

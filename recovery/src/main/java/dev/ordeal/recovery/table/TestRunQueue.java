@@ -18,16 +18,11 @@ final class TestRunQueue {
   /** A copy that has been idle, if only between two runs, can save at most this much time. */
   private static final long CREDIT_NANOS = 2_000_000_000L;
 
-  /**
-   * A copy that waits.
-   *
-   * @param share how much of the time it gets, where the usual copy gets 1
-   */
-  private record Request(Copy copy, long dueNanos, double share, Runnable then) {}
+  private record Request(Copy copy, long dueNanos, Runnable then) {}
 
   private final List<Request> queue = new ArrayList<>();
 
-  /** The time that each copy has used, divided by its share. */
+  /** The time that each copy has used. */
   private final Map<Copy, Long> used = new HashMap<>();
 
   /** The least that a waiting copy has used. */
@@ -36,16 +31,16 @@ final class TestRunQueue {
   private Optional<Request> holder = Optional.empty();
   private long heldSinceNanos;
 
-  void request(Copy copy, Urgency urgency, double share, Runnable then, long nowNanos) {
+  void request(Copy copy, Urgency urgency, Runnable then, long nowNanos) {
     used.merge(copy, level - CREDIT_NANOS, Math::max);
-    queue.add(new Request(copy, nowNanos + urgency.mayWait().toNanos(), share, then));
+    queue.add(new Request(copy, nowNanos + urgency.mayWait().toNanos(), then));
     grant(nowNanos);
   }
 
   /** Ends the turn of a copy, if it has it. */
   void release(Copy copy, long nowNanos) {
     if (holder.filter(each -> each.copy().equals(copy)).isPresent()) {
-      used.merge(copy, (long) ((nowNanos - heldSinceNanos) / holder.get().share()), Long::sum);
+      used.merge(copy, nowNanos - heldSinceNanos, Long::sum);
       holder = Optional.empty();
       grant(nowNanos);
     }

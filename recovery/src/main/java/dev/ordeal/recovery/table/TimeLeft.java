@@ -21,21 +21,18 @@ import java.util.stream.Stream;
  * @param takesTurns whether only one copy can run the tests at a time
  */
 record TimeLeft(
-    TablePlanner planner,
-    CallQueue calls,
-    OverlapQueue overlaps,
-    Dispatcher dispatcher,
-    Baseline baseline,
-    boolean takesTurns,
-    long now) {
+    TablePlanner planner, Situation search, Baseline baseline, boolean takesTurns, long now) {
   /**
    * Returns a range, since a suspicion may end with the next run of the tests, or need a repeat, a
    * long wait and restarts.
    */
   TableProgress.Range ofAll() {
-    int workers = Math.max(1, dispatcher.capacity() - 1);
+    int workers = Math.max(1, search.capacity() - 1);
     Duration ofCells = ofCells(workers);
-    Duration ofCalls = calls.timeLeft(baseline).plus(overlaps.timeLeft(baseline));
+    Duration ofCalls =
+        search.queues().stream()
+            .map(kind -> kind.timeOfLooks(baseline))
+            .reduce(Duration.ZERO, Duration::plus);
     Duration likely = Collections.max(List.of(ofCells, ofCalls));
     long doubts =
         Stream.concat(planner.open(), planner.waiting()).filter(planner::isInDoubt).count();
@@ -52,7 +49,7 @@ record TimeLeft(
   /** Gives each expected trial to the one of these many copies that is free first. */
   Duration ofCells(int copies) {
     PriorityQueue<Duration> freeIn = new PriorityQueue<>();
-    for (Copy copy : dispatcher.copies()) {
+    for (Copy copy : search.copies()) {
       // A trial that is overdue still has to see its tests keep passing.
       copy.trial()
           .map(trial -> length(trial).minusNanos(now - copy.sinceNanos))
@@ -92,15 +89,13 @@ record TimeLeft(
   /** Says how long the tests and the table take. */
   String words() {
     String tests = "the tests pass in " + Phrases.seconds(baseline.runNanos());
-    return dispatcher.hasAllCells()
+    return planner.open().allMatch(Question::hasFirstLook) && planner.waiting().findAny().isEmpty()
         ? tests
         : "%s; with %s of the stack, the table needs about %s for %s, plus the time that services take to come back"
             .formatted(
                 tests,
-                dispatcher.capacity() == 1
-                    ? "one copy"
-                    : "up to " + dispatcher.capacity() + " copies",
-                Phrases.count(ofCells(dispatcher.capacity() - 1).toMinutes() + 1, "minute"),
+                search.capacity() == 1 ? "one copy" : "up to " + search.capacity() + " copies",
+                Phrases.count(ofCells(search.capacity() - 1).toMinutes() + 1, "minute"),
                 Phrases.count(planner.outlook().size(), "cell"));
   }
 }

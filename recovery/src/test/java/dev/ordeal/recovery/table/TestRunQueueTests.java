@@ -14,13 +14,13 @@ class TestRunQueueTests {
   private final TestRunQueue turns = new TestRunQueue();
   private final List<Copy> granted = new ArrayList<>();
 
-  private Copy ask(Copy copy, Urgency urgency, double share, long second) {
-    turns.request(copy, urgency, share, () -> granted.add(copy), second * SECOND);
+  private Copy ask(Copy copy, Urgency urgency, long second) {
+    turns.request(copy, urgency, () -> granted.add(copy), second * SECOND);
     return copy;
   }
 
   private Copy ask(Urgency urgency, long second) {
-    return ask(new Copy(false, 0), urgency, 1, second);
+    return ask(new Copy(false, 0), urgency, second);
   }
 
   @Test
@@ -39,22 +39,20 @@ class TestRunQueueTests {
   }
 
   @Test
-  void a_copy_whose_tests_hang_gets_no_more_time_than_its_share() {
+  void a_copy_whose_tests_hang_gets_no_more_time_than_the_others() {
     Copy hanging = ask(Urgency.USUAL, 0);
     Copy passing = ask(Urgency.USUAL, 0);
     Copy alsoPassing = ask(Urgency.USUAL, 0);
-    Copy calls = ask(new Copy(false, 0), Urgency.USUAL, 2, 0);
 
     for (long second = 0; second < 1_000; ) {
       Copy holder = granted.get(granted.size() - 1);
       second += holder.equals(hanging) ? 10 : 1;
       turns.release(holder, second * SECOND);
-      ask(holder, Urgency.USUAL, holder.equals(calls) ? 2 : 1, second);
+      ask(holder, Urgency.USUAL, second);
     }
 
-    assertThat(Collections.frequency(granted, hanging)).isBetween(18, 24);
-    assertThat(Collections.frequency(granted, passing)).isBetween(180, 240);
-    assertThat(Collections.frequency(granted, alsoPassing)).isBetween(180, 240);
-    assertThat(Collections.frequency(granted, calls)).isBetween(340, 440);
+    assertThat(Collections.frequency(granted, hanging)).isBetween(31, 36);
+    assertThat(Collections.frequency(granted, passing)).isBetween(310, 360);
+    assertThat(Collections.frequency(granted, alsoPassing)).isBetween(310, 360);
   }
 }

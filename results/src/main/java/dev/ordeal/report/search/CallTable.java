@@ -48,6 +48,10 @@ public record CallTable(List<CallRow> rows) {
     return attempts(State.FAILED).count();
   }
 
+  long suspected() {
+    return findings(State.SUSPECTED);
+  }
+
   /** Returns whether a call has no verdict. */
   public boolean isDoubtful() {
     return findings(State.SUSPECTED) + findings(State.UNCLEAR) > 0;

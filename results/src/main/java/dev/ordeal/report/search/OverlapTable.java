@@ -34,6 +34,10 @@ public record OverlapTable(List<OverlapRow> rows) {
     return findings(State.FAILED).size();
   }
 
+  long suspected() {
+    return findings(State.SUSPECTED).size();
+  }
+
   /** Returns whether an overlap has done something that has no verdict. */
   public boolean isDoubtful() {
     return !findings(State.SUSPECTED).isEmpty() || !findings(State.UNCLEAR).isEmpty();

@@ -170,10 +170,8 @@ public record RecoveryTable(List<RecoveryCell> cells) {
     return lines;
   }
 
-  Optional<String> suspected() {
-    return Optional.of(count(State.SUSPECTED))
-        .filter(count -> count > 0)
-        .map(count -> Phrases.count(count, "suspected cell"));
+  long suspected() {
+    return count(State.SUSPECTED);
   }
 
   Optional<String> untried() {

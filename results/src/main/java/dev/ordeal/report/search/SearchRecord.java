@@ -157,6 +157,13 @@ public record SearchRecord(
     return failures.stream().filter(each -> each.state() == state).count();
   }
 
+  /** Counts the cells, broken calls and overlaps whose failure is not confirmed so far. */
+  public long suspicions() {
+    return new RecoveryTable(recovery).suspected()
+        + new CallTable(calls).suspected()
+        + new OverlapTable(overlaps).suspected();
+  }
+
   /** Returns the outcome in a few words, with the number of warnings. */
   public String title() {
     return title("");
@@ -213,7 +220,10 @@ public record SearchRecord(
             .map(state -> (state == State.NEW ? newBugs() : count(state)) + " " + state.word())
             .collect(Collectors.joining(", "));
     List<String> parts = new ArrayList<>();
-    Optional<String> suspected = new RecoveryTable(recovery).suspected();
+    Optional<String> suspected =
+        Optional.of(suspicions())
+            .filter(count -> count > 0)
+            .map(count -> Phrases.count(count, "suspicion"));
     parts.add(
         (states.isEmpty() ? suspected.isEmpty() ? "no failure" : "no confirmed failure" : states)
             + " in "
