@@ -355,6 +355,7 @@ final class RealSearch {
     List<String> ofEgress =
         egress.tally().map(words -> state.hasEnded() ? words : "so far, " + words).stream()
             .toList();
+    results.notesOfPage().forEach(progress::usualNote);
     if (egress.isUsual()) {
       ofEgress.forEach(progress::usualNote);
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class FlowTrials {
   private static final long SECOND = 1_000_000_000L;
 
-  /** After this long, no further name is tried, and the remaining steps share one flow. */
+  /** After this long, no further name is tried, and no further flow shares its beginning. */
   private static final long BUDGET_NANOS = 60 * SECOND;
 
   /** A suite of up to this many requests is one flow, which then lacks nothing. */
@@ -207,17 +207,17 @@ public final class FlowTrials {
 
   /** Returns a flow if it works by itself, with a shared beginning if it works with one. */
   private Optional<Flow> proven(Flow flow) {
-    if (client.now() >= untilNanos
-        || flow.steps().stream().anyMatch(step -> clashing.contains(step.number()))) {
+    if (flow.steps().stream().anyMatch(step -> clashing.contains(step.number()))) {
       return Optional.empty();
     }
     Outcome first = alone(flow, SLOW_USER_NANOS);
     if (!first.failed().isEmpty() || flow.beginning().isEmpty()) {
       return Optional.of(first.flow()).filter(any -> first.failed().isEmpty());
     }
-    Outcome shared = together(first.flow());
-    if (shared.failed().isEmpty()) {
-      return Optional.of(shared.flow());
+    Optional<Outcome> shared =
+        client.now() < untilNanos ? Optional.of(together(first.flow())) : Optional.empty();
+    if (shared.filter(both -> both.failed().isEmpty()).isPresent()) {
+      return shared.map(Outcome::flow);
     }
     users.forget(flow);
     return Optional.of(first.flow().unshared());

@@ -85,7 +85,7 @@ public final class Learner {
           variables.add(
               each,
               head.substring(0, end),
-              OMITTED_HEADER.matcher(head.substring(end)).replaceAll("")));
+              BasicCredentials.opened(OMITTED_HEADER.matcher(head.substring(end)).replaceAll(""))));
     }
     return IntStream.range(0, requests.size())
         .mapToObj(number -> {

@@ -125,11 +125,11 @@ public final class Step {
         body.isEmpty() && recorded.first().isRead()
             ? ""
             : "Content-Length: " + body.length() + "\r\n";
+    String headers = BasicCredentials.encoded(request.headers.filled(values));
     return recorded
         .first()
         .with(
-            (request.line.filled(values) + request.headers.filled(values) + length + "\r\n" + body)
-                .getBytes(ISO_8859_1),
+            (request.line.filled(values) + headers + length + "\r\n" + body).getBytes(ISO_8859_1),
             nowNanos);
   }
 }

@@ -43,7 +43,7 @@ final class Vocabulary {
     for (TestRequest request : run) {
       String name = request.name().name();
       addValues(
-          request.first().head() + "\n" + request.first().body(),
+          BasicCredentials.opened(request.first().head()) + "\n" + request.first().body(),
           sent.computeIfAbsent(name, any -> new HashSet<>()));
       request
           .last()

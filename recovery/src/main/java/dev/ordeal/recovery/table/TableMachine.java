@@ -222,7 +222,7 @@ public final class TableMachine {
     plan.timeLimit().ifPresent(this::keepTo);
     for (Copy copy : dispatcher().copies()) {
       Optional<Job> job =
-          copy.awaitsJob && !data.isTaking() && (copy.isFresh() || !present.isMeasuring)
+          copy.awaitsJob && !data.isTaking() && !awaitsMeasurement(copy)
               ? dispatcher().next(copy)
               : Optional.empty();
       if (job.isPresent()) {
@@ -248,6 +248,15 @@ public final class TableMachine {
     if (dispatcher().isOver()) {
       beginAgainOrFinish();
     }
+  }
+
+  /**
+   * Where flows spare the tests, only one copy at a time bears their load. So the first is measured
+   * without it.
+   */
+  private boolean awaitsMeasurement(Copy copy) {
+    return present.isMeasuring
+        && (!copy.isFresh() || lessons.filter(Lessons::sparesRuns).isPresent());
   }
 
   /**

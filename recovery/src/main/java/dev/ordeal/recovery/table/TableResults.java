@@ -19,6 +19,7 @@ import dev.ordeal.runner.cells.TrafficMode;
 import dev.ordeal.runner.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -46,7 +47,7 @@ public final class TableResults {
   private final List<TrafficNote> traffic = new ArrayList<>();
 
   private final Set<String> trafficNotes = new HashSet<>();
-  private List<String> flowNotes = List.of();
+  private Optional<Flows> flows = Optional.empty();
   private Duration guessOfLook = Duration.ZERO;
   private Optional<TrafficNote> saidTraffic = Optional.empty();
   private RecoveryTrials trials = new RecoveryTrials(List.of(), List.of(), List.of());
@@ -138,11 +139,15 @@ public final class TableResults {
   }
 
   /** Says how many requests have flows. Only the page lists the others. */
-  void taught(Flows flows) {
-    notes.removeAll(flowNotes);
-    flowNotes = Stream.concat(Stream.of(flows.words()), flows.reasons().stream()).toList();
-    note(flows.words());
-    notes.addAll(flowNotes);
+  void taught(Flows learned) {
+    flows.map(Flows::words).ifPresent(notes::remove);
+    flows = Optional.of(learned);
+    note(learned.words());
+  }
+
+  /** Returns those of its notes that are too long for the screen. */
+  public List<String> notesOfPage() {
+    return flows.map(Flows::reasons).orElse(List.of());
   }
 
   public boolean hasRequests() {
@@ -293,6 +298,8 @@ public final class TableResults {
   }
 
   public List<String> notes() {
-    return Stream.concat(notes.stream(), planner.otherFailures().stream()).toList();
+    return Stream.of(notes, notesOfPage(), planner.otherFailures())
+        .flatMap(Collection::stream)
+        .toList();
   }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.recovery.calls.CallNames;
 import dev.ordeal.recovery.calls.RecordedRun;
 import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -123,6 +124,17 @@ final class BlogSuite {
     String path = publish(token);
     call("DELETE " + path, token, Map.of(), 200);
     call("GET " + path, token, Map.of(), 404);
+  }
+
+  void usesBasicAuthentication() {
+    String email = unique() + "@blog.test";
+    call("POST /register", "", Map.of("email", email, "password", "correct-horse"), 201);
+    byte[] credentials = (email + ":correct-horse").getBytes(ISO_8859_1);
+    send(
+        "POST /posts",
+        "Authorization: Basic %s\r\n".formatted(Base64.getEncoder().encodeToString(credentials)),
+        MadeUpBlog.json(random, Map.of("title", unique())),
+        201);
   }
 
   void changesItsOwnPassword() {

@@ -25,6 +25,7 @@ class FlowTrialsTests {
           BlogSuite::editsAPost,
           BlogSuite::deletesAPost,
           BlogSuite::changesItsOwnPassword,
+          BlogSuite::usesBasicAuthentication,
           BlogSuite::commentsInABrowser);
 
   /** A blog, and what Ordeal has learned from three runs of some of its tests. */

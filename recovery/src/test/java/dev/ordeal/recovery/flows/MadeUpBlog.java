@@ -137,12 +137,20 @@ final class MadeUpBlog implements RequestSender {
               ? http(200, "", "<h1>A comment</h1><p>" + comments.get(last) + "</p>")
               : refusal(404);
       default ->
-          Optional.ofNullable(
-                  sessions.get(
-                      request.headers().getOrDefault("authorization", "").replace("Bearer ", "")))
+          userOf(request.headers().getOrDefault("authorization", ""))
               .map(user -> serveUser(user, route, last, field))
               .orElse(refusal(401));
     };
+  }
+
+  private Optional<String> userOf(String authorization) {
+    if (!authorization.startsWith("Basic ")) {
+      return Optional.ofNullable(sessions.get(authorization.replace("Bearer ", "")));
+    }
+    String[] parts =
+        new String(Base64.getDecoder().decode(authorization.substring(6)), ISO_8859_1)
+            .split(":", 2);
+    return Optional.of(parts[0]).filter(user -> parts[1].equals(passwords.get(user)));
   }
 
   private String login(String email, String password) {
