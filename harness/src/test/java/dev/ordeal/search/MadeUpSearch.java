@@ -31,6 +31,7 @@ import dev.ordeal.runner.cells.TrafficMode;
 import dev.ordeal.runner.owntests.CommandChecker;
 import dev.ordeal.runner.owntests.CommandWorkload;
 import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.runner.walk.WalkStep;
 import dev.ordeal.search.explorer.ExplorationSpace;
 import dev.ordeal.search.explorer.Explorer;
 import java.io.IOException;
@@ -85,6 +86,7 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   private CopyScenarios scenarios;
   private Optional<TrialPlan> trialPlan = Optional.empty();
   private int running;
+  private boolean hasStoppedAll;
 
   /**
    * Prepares a default search on a machine with room for these many copies, and with {@code
@@ -187,6 +189,7 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
           public void close() {}
         });
     running--;
+    hasStoppedAll |= work.taken().contains(new WalkStep.FailSuite());
     testRecords.add(copy.testRecord());
     if (copy.effective() > 0) {
       setupsAfterFaults.add(launch.setup());
@@ -225,6 +228,11 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   @Override
   public void copiesAt(TableProgress progress) {
     glances.add(new Glance(Duration.ofNanos(time.now()), progress));
+  }
+
+  /** Returns whether the tests have run against a stack that was stopped. */
+  public boolean hasStoppedAll() {
+    return hasStoppedAll;
   }
 
   public List<Start> starts() {

@@ -121,7 +121,7 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
       return "an overlap has no verdict";
     }
     if (!search().untried().isEmpty()) {
-      return "not every write has had a broken call and an overlap";
+      return "a pass needs trials that were left out, such as " + search().untried().getFirst();
     }
     return search().count(FailureEntry.State.NOT_CHECKED) > 0
         ? "a known scenario could not be checked"
@@ -187,7 +187,7 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
       case UNKNOWN, ERROR, UNFINISHED ->
           lacksCells()
               ? "search again with a higher limit, or without --seeds and --time-limit"
-              : ended.lacksTime() || hasSuspicions()
+              : ended.lacksTime() || hasSuspicions() || lacksTrials()
                   ? longer
                   : "fix the cause given above, and search again";
     };
@@ -196,6 +196,10 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
   private boolean hasSuspicions() {
     return ended.unfit().isEmpty()
         && search().count(FailureEntry.State.SUSPECTED) + search().suspicions() > 0;
+  }
+
+  private boolean lacksTrials() {
+    return !search().untried().isEmpty() && search().whyNoCalls().isEmpty();
   }
 
   private boolean lacksCells() {

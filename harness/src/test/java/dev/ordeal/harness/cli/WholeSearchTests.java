@@ -396,6 +396,24 @@ class WholeSearchTests {
   }
 
   @Test
+  void no_time_limit_gives_a_pass_with_unchecked_tests_or_after_a_batch_that_has_failed() {
+    List<Search> all =
+        Stream.of(Trait.PLAIN, Trait.HIDES_DAMAGE_OF_CALL, Trait.HIDES_DAMAGE_ONCE)
+            .map(trait -> MadeUpStack.draw(trait.ordinal()))
+            .flatMap(stack ->
+                IntStream.range(4, 24)
+                    .mapToObj(step -> Optional.of(Duration.ofSeconds(3L * step * step)))
+                    .map(limit -> Search.of(stack, 2 + stack.kinds() % 3, Long.MAX_VALUE, limit)))
+            .toList();
+
+    assertThat(all)
+        .filteredOn(search -> search.exitCode() == 0)
+        .isNotEmpty()
+        .allMatch(search -> search.place().hasStoppedAll())
+        .noneMatch(search -> search.log().contains("that the flows had passed"));
+  }
+
+  @Test
   void each_flaw_of_the_shop_has_its_headline_and_its_fix() {
     record Finding(String title, Diagnosis.Symptom symptom) {}
     Map<Trait, Finding> expected =

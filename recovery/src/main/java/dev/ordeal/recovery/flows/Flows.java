@@ -59,6 +59,11 @@ public record Flows(
                         .toList()));
   }
 
+  /** Returns the requests that have a flow, named as for a call. */
+  public Set<Call.Request> requests() {
+    return steps().map(each -> each.recorded().first().request()).collect(Collectors.toSet());
+  }
+
   /**
    * Returns the shortest flow that shows the effect of a call's request, if it may be cut short.
    */

@@ -7,6 +7,7 @@ import dev.ordeal.recovery.CopyEvent;
 import dev.ordeal.recovery.Patience;
 import dev.ordeal.recovery.calls.CallMap;
 import dev.ordeal.recovery.calls.CallOrder;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.recovery.table.Job.Kind;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.CallRow;
@@ -133,6 +134,9 @@ final class CallQueue implements QuestionQueue {
 
   private int learnedStarts;
 
+  /** The requests whose calls are broken in a flow, which is much quicker than the tests. */
+  private Set<Call.Request> withFlow = Set.of();
+
   /** The copy that takes the first looks. */
   private Optional<Copy> breaker = Optional.empty();
 
@@ -216,6 +220,11 @@ final class CallQueue implements QuestionQueue {
       learnedStarts++;
     }
     return look;
+  }
+
+  @Override
+  public void use(Lessons lessons) {
+    withFlow = lessons.sparesRuns() ? lessons.flows().requests() : Set.of();
   }
 
   @Override
@@ -349,20 +358,30 @@ final class CallQueue implements QuestionQueue {
 
   /** After a stuck stack or a lost item, each further call of those services would wait as long. */
   private Set<String> blockedPairs() {
-    return questions.stream()
-        .filter(each -> each.hasBegun() && !each.isSettledAs(Outcome::isPass))
+    return failing()
         .filter(each ->
             each.report(Kind.SHARED)
                 .map(look -> takesLong(look.result()))
-                .orElse(each.isSuspected()))
+                .orElse(each.isSuspected() && !hasFlow(each)))
         .map(each -> each.fault().target())
         .collect(Collectors.toSet());
   }
 
+  private Stream<Question> failing() {
+    return questions.stream().filter(each -> each.hasBegun() && !each.isSettledAs(Outcome::isPass));
+  }
+
+  /** While a look waits for a lost write, calls of the same name would each need a copy to wait. */
   private Stream<Question> unblocked() {
     Set<String> blocked = blockedPairs();
+    Set<Call> waitedFor =
+        failing()
+            .filter(each -> each.isSuspected() && each.report(Kind.SHARED).isEmpty())
+            .map(each -> stepOf(each).call().kind())
+            .collect(Collectors.toSet());
     return questions.stream()
-        .filter(each -> !each.hasBegun() && !blocked.contains(each.fault().target()));
+        .filter(each -> !each.hasBegun() && !blocked.contains(each.fault().target()))
+        .filter(each -> !waitedFor.contains(stepOf(each).call().kind()));
   }
 
   private static boolean takesLong(RecoveryResult look) {
@@ -385,6 +404,7 @@ final class CallQueue implements QuestionQueue {
                     .thenComparing(each -> !isNeeded(each))
                     .thenComparing(each -> stepOf(each).way().isLasting())
                     .thenComparing(each -> isQuick(each) == prefersRestarts())
+                    .thenComparing(each -> !hasFlow(each))
                     .thenComparing(each -> isOfStart(each) != areStartsBehind()));
     boolean learnsFirst =
         looks.goOn()
@@ -398,6 +418,10 @@ final class CallQueue implements QuestionQueue {
     return learnsFirst
         ? Optional.of(new Job.LearnStart(unlearned.get(0)))
         : next.map(each -> each.trial(Kind.SHARED));
+  }
+
+  private boolean hasFlow(Question call) {
+    return stepOf(call).call().request().filter(withFlow::contains).isPresent();
   }
 
   private boolean isNeeded(Question call) {

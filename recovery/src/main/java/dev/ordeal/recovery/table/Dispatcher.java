@@ -133,18 +133,11 @@ final class Dispatcher {
   private boolean isComplete() {
     return planner.open().findAny().isEmpty()
         && queues.stream().noneMatch(kind -> kind.hasWork(situation()))
-        && !needsStopAll();
-  }
-
-  private boolean needsStopAll() {
-    return !controls().canTestsFail()
-        && planner
-            .all()
-            .anyMatch(each -> each.hasBegun() && !(each.hasFirstLook() && each.hadNoEffect()));
+        && !planner.needsStopAll();
   }
 
   private boolean awaitsStopAll() {
-    return needsStopAll() && !runs(Job.StopAll.class::isInstance);
+    return planner.needsStopAll() && !runs(Job.StopAll.class::isInstance);
   }
 
   /** Returns a copy to launch, if there is room and work for one. */
@@ -229,7 +222,7 @@ final class Dispatcher {
   void removed(Copy copy) {
     copy.end();
     copies.remove(copy);
-    planner.narrowDown(copy.batch.take(), /* hasFailed= */ false);
+    planner.tryAgain(copy.batch.take());
   }
 
   /** Gives a copy its next job. Without one, the copy ends unless it is to wait for a later one. */
@@ -379,7 +372,7 @@ final class Dispatcher {
       planner.learn(report);
       if (report.outcome() == Outcome.BROKEN) {
         // Its restarts may have repaired what the batch had done.
-        planner.narrowDown(copy.batch.take(), /* hasFailed= */ false);
+        planner.tryAgain(copy.batch.take());
       }
     }
     planner.settle(hasControlCopy());

@@ -359,6 +359,10 @@ final class OverlapQueue implements QuestionQueue {
     Call.Request request = stepOf(question).request();
     Optional<Report> look = question.report(Job.Kind.SHARED);
     OverlapFate fate = fates.getOrDefault(question, OverlapFate.NOT_MET);
+    if (look.isEmpty() && question.openSuspicion().isPresent()) {
+      String words = question.fault().name() + ": " + question.openSuspicion().get();
+      return row(request, 0, 1, State.SUSPECTED, List.of(words));
+    }
     if (look.isEmpty() || !(fate.hasVerdict() || fate == OverlapFate.STUCK)) {
       return row(request, 0, 1, State.LEFT_OUT, List.of());
     }

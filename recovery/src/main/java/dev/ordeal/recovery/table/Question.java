@@ -247,6 +247,11 @@ public final class Question {
     return evidence;
   }
 
+  /** Returns why it is suspected while it has no answer, even if its trials were forgotten. */
+  Optional<String> openSuspicion() {
+    return evidence.or(() -> forgottenSuspicion).filter(any -> answer.isEmpty());
+  }
+
   boolean isSuspected() {
     return isOpen() && evidence.isPresent();
   }

@@ -2,6 +2,7 @@ package dev.ordeal.recovery.table;
 
 import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.flows.Lessons;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,9 @@ interface QuestionQueue {
   default boolean defers(Job.Trial repeat, Situation now) {
     return false;
   }
+
+  /** Hears what the first copy has learned from the tests. */
+  default void use(Lessons lessons) {}
 
   /** Hears what the check of a copy tells during a job. */
   default void hear(Job job, CopyEvent news) {}

@@ -202,6 +202,7 @@ public final class TableMachine {
     } else if (news instanceof CopyEvent.Taught taught && lessons.isEmpty()) {
       lessons = Optional.of(taught.lessons());
       dispatcher().use(taught.lessons());
+      queues.forEach(kind -> kind.use(taught.lessons()));
       results.taught(taught.lessons().flows());
     } else if (news instanceof CopyEvent.Sends sends) {
       results.sends(sends.traffic());

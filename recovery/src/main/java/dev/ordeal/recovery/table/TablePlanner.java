@@ -106,6 +106,12 @@ final class TablePlanner {
     questions.removeIf(each -> each.hasFirstLook() && !each.hasBegun());
   }
 
+  /** Has the questions of a batch tried again, since the tests could not judge it. */
+  void tryAgain(List<Report> batch) {
+    batch.stream().map(Batch::questionOf).forEach(Question::forget);
+    questions.removeIf(each -> each.hasFirstLook() && !each.hasBegun());
+  }
+
   /** Begins no further cell. Those that have begun still get all their trials. */
   void takeNoMore() {
     takesCells = false;
@@ -226,6 +232,12 @@ final class TablePlanner {
                 other -> other.isOpen() && other.likelyNeed().equals(Optional.of(Kind.RESTARTS)))
             .findFirst()
             .equals(Optional.of(cell));
+  }
+
+  /** Returns whether a fault has come, and nothing has shown yet that the tests can fail. */
+  boolean needsStopAll() {
+    return !controls.canTestsFail()
+        && all().anyMatch(each -> each.hasBegun() && !(each.hasFirstLook() && each.hadNoEffect()));
   }
 
   /** Returns the trials that only lack their control. */

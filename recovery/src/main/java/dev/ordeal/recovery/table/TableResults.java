@@ -226,13 +226,15 @@ public final class TableResults {
   /** Returns a trial of each failure that is suspected, and has no answer. */
   public List<Job.Trial> unconfirmed() {
     Set<String> causes = new HashSet<>();
-    return planner
-        .all()
-        .filter(Question::isSuspected)
+    return suspected()
         .filter(each ->
             causes.add(each.likelyDiagnosis().map(Diagnosis::group).orElse(each.fault().name())))
         .map(each -> each.trial(Job.Kind.ALONE))
         .toList();
+  }
+
+  private Stream<Question> suspected() {
+    return planner.all().filter(each -> each.openSuspicion().isPresent());
   }
 
   public RecoveryTally tally() {
@@ -242,7 +244,7 @@ public final class TableResults {
   /** Returns the table, with the cells that have failed so far and are not decided. */
   public List<RecoveryCell> cells() {
     List<RecoveryCell> suspected = new ArrayList<>();
-    for (Question each : planner.all().filter(Question::isSuspected).toList()) {
+    for (Question each : suspected().toList()) {
       each.fault()
           .cell()
           .map(cell ->
@@ -251,7 +253,7 @@ public final class TableResults {
                   cell.column(),
                   RecoveryCell.State.SUSPECTED,
                   0,
-                  "Not confirmed so far: " + each.evidence().orElseThrow()))
+                  "Not confirmed so far: " + each.openSuspicion().orElseThrow()))
           .ifPresent(suspected::add);
     }
     return RecoveryCell.merged(tally.table().cells(), suspected);
@@ -265,16 +267,23 @@ public final class TableResults {
     return overlaps.rows();
   }
 
-  /** Names the broken calls and overlaps that a pass needs, and that the search has not tried. */
+  /** Names the trials beside the cells that a pass needs, and that the search has not had. */
   public List<String> untried() {
+    return Stream.concat(
+            untriedWrites().stream(),
+            Stream.of("the check that the tests can fail").filter(any -> planner.needsStopAll()))
+        .toList();
+  }
+
+  private List<String> untriedWrites() {
     return Stream.concat(
             calls.evidence().missing().stream(), overlaps.evidence().missing().stream())
         .toList();
   }
 
-  /** Says how much time would do for those, unless no call can be broken at all. */
+  /** Says how much time would do for the writes, unless no call can be broken at all. */
   public Optional<String> shortfall(Duration took) {
-    List<String> untried = untried();
+    List<String> untried = untriedWrites();
     if (untried.isEmpty() || whyNoCalls().isPresent() || overlaps.haveFailedToLearn()) {
       return Optional.empty();
     }

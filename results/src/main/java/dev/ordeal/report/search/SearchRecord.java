@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * @param warnings what a stack has done wrong without failing; they never change the outcome
  * @param whyNoCalls says why no call could be broken, although that was planned; else empty
  * @param overlaps the requests of a stack on Docker, with what overlapping each did
- * @param untried the broken calls and overlaps that a pass needs, and that it has not tried
+ * @param untried the trials beside the cells that a pass needs, and that it has not had
  */
 public record SearchRecord(
     String name,
@@ -237,7 +237,7 @@ public record SearchRecord(
       parts.add("no call was broken: " + whyNoCalls);
     }
     if (ended && whyNoCalls.isEmpty() && !untried.isEmpty()) {
-      parts.add("a pass needs " + Phrases.count(untried.size(), "more trial") + " of writes");
+      parts.add("a pass needs " + Phrases.count(untried.size(), "more trial"));
     }
     parts.addAll(errors);
     if (!failedStart.isEmpty()) {
