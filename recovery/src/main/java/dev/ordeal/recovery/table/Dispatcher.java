@@ -291,14 +291,15 @@ final class Dispatcher {
       offers.add(new Offer(rank, urgent::getFirst));
     }
     queues.forEach(kind -> kind.offer(copy, situation()).ifPresent(offers::add));
-    if (awaitsStopAll()) {
-      boolean isAwaited = controls().doubtsTests() || planner.proofs().findAny().isPresent();
-      offers.add(new Offer(isAwaited ? Rank.AWAITED_CHECK : Rank.LAST_CHECK, Job.StopAll::new));
+    if (awaitsStopAll() && (controls().doubtsTests() || planner.proofs().findAny().isPresent())) {
+      offers.add(new Offer(Rank.AWAITED_CHECK, Job.StopAll::new));
     }
     return offers.stream()
         .min(Comparator.comparing(Offer::rank))
         .filter(best -> best.rank().compareTo(Rank.REPEAT) <= 0 || !needsRoom(copy, urgent))
-        .map(best -> best.job().get());
+        .map(best -> best.job().get())
+        // A copy that would end, if only to make room, takes the check that every verdict needs.
+        .or(() -> Optional.of(new Job.StopAll()).filter(any -> awaitsStopAll()));
   }
 
   /** Returns whether a copy must end, so that a fresh one can take its place. */

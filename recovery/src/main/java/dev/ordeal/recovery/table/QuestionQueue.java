@@ -28,8 +28,7 @@ interface QuestionQueue {
     BEFORE_ANY_FAULT,
     /** The check that the tests can fail, if a verdict waits for it. */
     AWAITED_CHECK,
-    NEXT_QUESTION,
-    LAST_CHECK
+    NEXT_QUESTION
   }
 
   /** A job for a copy. It is taken from its queue only if the copy gets it. */
