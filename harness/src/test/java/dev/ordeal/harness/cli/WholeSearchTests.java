@@ -398,8 +398,11 @@ class WholeSearchTests {
   @Test
   void no_time_limit_gives_a_pass_with_unchecked_tests_or_after_a_batch_that_has_failed() {
     List<Search> all =
-        Stream.of(Trait.PLAIN, Trait.HIDES_DAMAGE_OF_CALL, Trait.HIDES_DAMAGE_ONCE)
-            .map(trait -> MadeUpStack.draw(trait.ordinal()))
+        IntStream.range(0, Trait.values().length)
+            .mapToObj(MadeUpStack::draw)
+            .filter(stack ->
+                Stream.of(Trait.PLAIN, Trait.HIDES_DAMAGE_OF_CALL, Trait.HIDES_DAMAGE_ONCE)
+                    .anyMatch(stack::is))
             .flatMap(stack ->
                 IntStream.range(4, 24)
                     .mapToObj(step -> Optional.of(Duration.ofSeconds(3L * step * step)))
