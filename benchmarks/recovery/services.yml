@@ -33,3 +33,21 @@ services:
     command: redis-server --protected-mode no
     restart: unless-stopped
     healthcheck: {test: [CMD, redis-cli, ping], interval: 2s, retries: 40}
+  # Node.js finds the current libraries before the old ones, because it looks upward from the stack's folder.
+  current:
+    extends: {service: service}
+    working_dir: /current/stack
+    environment: {PATH: "/current/bin:/current/jre/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}
+    # The name of a stopped service is unknown at once, whatever name server the machine has.
+    dns: [127.0.0.1]
+  current-entry:
+    extends: {service: current}
+    ports: ["127.0.0.1:${PORT:-8070}:8000"]
+  postgres-with-schema:
+    extends: {service: current}
+    command: sh /current/postgres.sh
+    stop_signal: SIGINT
+    healthcheck:
+      test: [CMD, /usr/lib/postgresql/15/bin/pg_isready, -h, 127.0.0.1, -U, postgres]
+      interval: 2s
+      retries: 60
