@@ -12,3 +12,9 @@
 @for(var overlap : diagnosis.overlaps())
   @template.overlap(history = overlap)
 @endfor
+@for(var writes : diagnosis.writes())
+  <figure>
+    @template.diagram(diagram = WriteLayout.of(writes), name = "A confirmed write, the fault, and the reads after it")
+    <figcaption class="note">The confirmed write and its reads, in their order and not to scale. Times count from the beginning of the fault.</figcaption>
+  </figure>
+@endfor

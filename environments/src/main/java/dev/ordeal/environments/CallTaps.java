@@ -81,6 +81,15 @@ public interface CallTaps {
     default Decision heardAtReply(Handle call, String caller, byte[] beginning) {
       return Decision.PASS;
     }
+
+    /**
+     * Hears that a server sends data that no call is waiting for.
+     *
+     * @param beginning that of the last call on the connection, if the taps have seen one
+     */
+    default Decision heardPush(Handle call, String caller, byte[] beginning) {
+      return Decision.PASS;
+    }
   }
 
   /**

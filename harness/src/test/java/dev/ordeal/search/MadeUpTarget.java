@@ -25,7 +25,7 @@ record MadeUpTarget(List<Service> services, Optional<TestSuite> suite) implement
   static MadeUpTarget of(MadeUpStack stack) {
     List<Service> services = new ArrayList<>();
     for (String name :
-        stack.trait().isOfShop()
+        stack.trait().isOfShop() || stack.trait().isOfOffice()
             ? List.of("api", "db", "worker")
             : List.of("api", "db", "cache").subList(0, stack.hasCache() ? 3 : 2)) {
       List<String> dependencies =
@@ -33,7 +33,9 @@ record MadeUpTarget(List<Service> services, Optional<TestSuite> suite) implement
       services.add(
           new Service(
               name,
-              List.of("n" + (services.size() + 1)),
+              name.equals("worker") && stack.trait().hasTwoWorkers()
+                  ? List.of("n3", "n4")
+                  : List.of("n" + (services.size() + 1)),
               false,
               true,
               false,

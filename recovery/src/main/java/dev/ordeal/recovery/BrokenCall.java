@@ -24,6 +24,7 @@ import java.util.Optional;
  *     too
  * @param doneTwice the run of the tests that has failed because the caller sent the call again
  * @param flow names the requests that Ordeal has sent in place of the tests
+ * @param harms what else the stack has done wrong
  */
 public record BrokenCall(
     WalkStep.BreakCall step,
@@ -35,7 +36,8 @@ public record BrokenCall(
     Optional<Missed> missed,
     boolean failsWhenRepeated,
     Optional<Observation> doneTwice,
-    Optional<String> flow) {
+    Optional<String> flow,
+    List<Harm> harms) {
   public static final Duration HOLD = Duration.ofMinutes(1);
 
   /**
@@ -44,6 +46,29 @@ public record BrokenCall(
    * @param doubt says why that does not show a loss
    */
   public record Missed(String read, Observation tests, Optional<String> doubt) {}
+
+  /**
+   * Something that the stack has done wrong, whether it recovers or not.
+   *
+   * @param then what has followed the fault
+   */
+  public record Harm(String title, String then, Diagnosis.Symptom symptom) {}
+
+  /** Returns a call of which nothing is known but how often it was broken. */
+  public static BrokenCall withoutHarm(WalkStep.BreakCall step, int hits) {
+    return new BrokenCall(
+        step,
+        hits,
+        Optional.empty(),
+        false,
+        Optional.empty(),
+        false,
+        Optional.empty(),
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
+  }
 
   /** Returns the run of the tests that has shown a write to be lost or done twice. */
   public Optional<Observation> failedRun() {
@@ -80,7 +105,7 @@ public record BrokenCall(
   }
 
   /** Describes its write, which is lost or done twice. */
-  Diagnosis loss() {
+  public Diagnosis loss() {
     Call call = step.call();
     Observation tests = failedRun().orElseThrow();
     List<Line> lines = lines();
@@ -111,6 +136,9 @@ public record BrokenCall(
   private String titleOfLoss() {
     if (doneTwice.isPresent()) {
       return "%3$s is done twice, since %1$s sends it again when the reply of %2$s is lost";
+    }
+    if (step.call().isPush()) {
+      return "%s misses an update from %s when their connection is reset";
     }
     return switch (step.way().moment()) {
       case AFTER_CALL -> "confirmed work is lost when %s is killed after a call to %s";

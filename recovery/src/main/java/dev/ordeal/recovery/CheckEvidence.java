@@ -1,5 +1,6 @@
 package dev.ordeal.recovery;
 
+import dev.ordeal.recovery.traffic.WriteCount;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.runner.cells.RecoveryResult;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
  *
  * @param tests what the runs of the tests have shown by their {@link Rule}
  * @param recovery that rule, if the check has followed a fault
+ * @param writes what has become of the confirmed writes of flows
  * @param trafficHarm the result of tests that have stopped beside the repeated requests
  * @param lostReads describes each earlier read that has lost its answer
  * @param missesStops whether the tests were to meet a graceful stop, but are too quick for that
@@ -23,6 +25,7 @@ public record CheckEvidence(
     Optional<BrokenCall> call,
     Optional<ActionRun> action,
     Optional<ItemLedger.Count> items,
+    Optional<WriteCount> writes,
     Optional<RecoveryResult> trafficHarm,
     List<String> lostReads,
     GracefulStops stops,

@@ -7,10 +7,12 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.recovery.traffic.WriteCount;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;
 import dev.ordeal.report.search.Diagnosis.Symptom;
+import dev.ordeal.report.search.WriteHistory;
 import dev.ordeal.runner.cells.DiscardedFiles;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.ServiceFault;
@@ -206,6 +208,59 @@ public record FailedRun(
         : diagnosis("work is done twice", lines, Symptom.DOUBLED_WORK);
   }
 
+  /**
+   * Describes confirmed writes of flows that are lost or done twice, after a fault that ended then.
+   */
+  public Diagnosis ofWrites(WriteCount writes, long endedNanos) {
+    WriteCount.Request write = writes.write();
+    List<Line> lines = new ArrayList<>();
+    lines.add(new Line("writes", writes.words()));
+    lines.add(
+        new Line(
+            "example",
+            "%s %s, %s".formatted(write.name(), write.answer(), when(write.endedNanos()))));
+    lines.add(
+        new Line(
+            "then",
+            "%s %s, %s"
+                .formatted(
+                    writes.read().name(),
+                    writes.read().answer(),
+                    when(writes.read().beganNanos()))));
+    lines.addAll(NewErrors.lines(logs, faultNanos, writes.read().endedNanos()));
+    lines.addAll(DiscardedFiles.lines(target, discarded));
+    Diagnosis found =
+        writes.isLoss()
+            ? diagnosis(
+                "the effect of a confirmed %s is lost".formatted(write.name()),
+                lines,
+                Symptom.LOST_WORK)
+            : diagnosis(
+                "a confirmed %s takes effect twice".formatted(write.name()),
+                lines,
+                Symptom.DOUBLED_WORK);
+    return found.with(
+        new WriteHistory(
+            ServiceFault.describe(target, steps),
+            millis(endedNanos),
+            writes.example().stream()
+                .map(user -> user.stream().map(this::timed).toList())
+                .toList()));
+  }
+
+  private WriteHistory.Request timed(WriteCount.Request request) {
+    return new WriteHistory.Request(
+        request.name(),
+        request.answer(),
+        millis(request.beganNanos()),
+        millis(request.endedNanos()),
+        request.isWrong());
+  }
+
+  private long millis(long nanos) {
+    return (nanos - faultNanos) / 1_000_000;
+  }
+
   /** Adds the new errors in a caller's log to a failure that is known from its requests. */
   public Diagnosis ofMissedEffect(long nowNanos) {
     Diagnosis seen = call.orElseThrow().loss();
@@ -216,25 +271,21 @@ public record FailedRun(
   }
 
   /**
-   * Describes a stack that has not started after a kill at its first start, by the last error that
+   * Describes a stack that has not started after a fault at its first start, by the last error that
    * Ordeal saw.
    */
   public Diagnosis ofFirstStart(
-      WalkStep.InterruptStart step, String problem, Set<String> healthy, long nowNanos) {
-    String service = step.service();
-    List<Line> lines = new ArrayList<>();
-    lines.add(
-        new Line(
-            "fault",
-            "%s was killed at its call number %s to its dependencies, and was started again"
-                .formatted(service, step.call())));
+      String service, String fault, String problem, Set<String> healthy, long nowNanos) {
+    List<Line> lines = new ArrayList<>(List.of(new Line("fault", fault)));
     lines.add(new Line("then", problem));
     lines.addAll(NewErrors.lines(Map.of(service, logs.get(service)), faultNanos, nowNanos));
     if (healthy.contains(service)) {
       lines.add(
           new Line("health", "the health check of " + service + " said healthy all the same"));
     }
-    return diagnosis("the stack does not start", lines, Symptom.FAILS_AFTER_AN_INTERRUPTED_START);
+    return brokenCall().isPresent()
+        ? diagnosis(service + " does not recover", lines, Symptom.KEEPS_AN_ERROR)
+        : diagnosis("the stack does not start", lines, Symptom.FAILS_AFTER_AN_INTERRUPTED_START);
   }
 
   public Diagnosis ofStops(GracefulStops stops) {

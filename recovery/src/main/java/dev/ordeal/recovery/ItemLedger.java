@@ -1,11 +1,15 @@
 package dev.ordeal.recovery;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -78,6 +82,41 @@ public final class ItemLedger {
         .filter(found::containsKey)
         .collect(Collectors.toMap(id -> id, id -> 1, Integer::sum))
         .forEach((id, times) -> found.merge(id, times, Math::max));
+  }
+
+  public void found(int id, int times) {
+    found.put(id, times);
+  }
+
+  /** Leaves out an item whose fate cannot be known. */
+  public void forget(int id) {
+    accepted.remove(id);
+    found.remove(id);
+  }
+
+  /**
+   * Looks for the missing items again and again. A slow worker has lost nothing, so the limit
+   * counts from the last item that has turned up.
+   *
+   * @param pause waits for some nanoseconds
+   */
+  public void await(
+      Duration limit,
+      long leastPauseNanos,
+      LongSupplier clock,
+      LongConsumer pause,
+      Consumer<List<Integer>> look) {
+    for (long since = clock.getAsLong(); ; ) {
+      List<Integer> before = missing();
+      look.accept(before);
+      long now = clock.getAsLong();
+      since = missing().size() < before.size() ? now : since;
+      long left = since + limit.toNanos() - now;
+      if (missing().isEmpty() || left <= 0) {
+        return;
+      }
+      pause.accept(Math.min(left, Math.max(leastPauseNanos, (now - since) / 2)));
+    }
   }
 
   /** Notes whether a look-up of these items has failed, which does not show that they are lost. */

@@ -1,6 +1,7 @@
 package dev.ordeal.recovery;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.recovery.traffic.WriteCount;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
@@ -27,6 +28,11 @@ public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
           seen.recovery().isPresent()
               ? withItems(result, seen.items().get())
               : withItemsOfControl(result, seen.items().get());
+    }
+    // Work that is done twice says more than the tests that it may have stopped.
+    if (seen.writes().isPresent()
+        && (result.outcome().isPass() || !seen.writes().get().count().doubled().isEmpty())) {
+      result = withWrites(result, seen.writes().get(), seen.recovery().isPresent());
     }
     if (result.outcome().isPass()) {
       result = withStops(result, seen);
@@ -71,6 +77,7 @@ public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
     boolean mayBeLeftovers =
         tests.outcome() == Outcome.BROKEN
             && call.step().runs() > 0
+            && call.flow().isEmpty()
             && !seen.wasRepaired()
             && seen.recovery().filter(rule -> rule.lastUnaided().exits().isEmpty()).isPresent();
     return mayBeLeftovers
@@ -105,18 +112,42 @@ public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
         0);
   }
 
+  private static RecoveryResult withWrong(
+      RecoveryResult tests, ItemLedger.Count count, String words, int all) {
+    return count.lost().isEmpty()
+        ? tests
+            .withoutOtherCause()
+            .as(
+                Outcome.DOUBLED,
+                "Doubled work: " + words + ". If that is allowed, set allow-doubles=true.",
+                "doubled work",
+                count.doubled().size(),
+                all)
+        : tests
+            .withoutOtherCause()
+            .as(Outcome.LOST, "Lost work: " + words + ".", "lost work", count.lost().size(), all);
+  }
+
+  /** Returns a result with what has become of the confirmed writes of flows. */
+  public static RecoveryResult withWrites(
+      RecoveryResult tests, WriteCount writes, boolean hadFault) {
+    if (writes.count().wrong().isEmpty()) {
+      return tests.withSentence(writes.words() + ".");
+    }
+    String words = "%s, such as a %s".formatted(writes.words(), writes.write().name());
+    return hadFault
+        ? withWrong(tests, writes.count(), words, writes.confirmed())
+        : RecoveryResult.of(
+            Outcome.UNUSABLE_TESTS, "Without any fault, " + words + ".", OtherCause.TRAFFIC);
+  }
+
   private static RecoveryResult withItems(RecoveryResult passed, ItemLedger.Count items) {
     if (!items.wrong().isEmpty()) {
-      String words = "%s, such as %s.".formatted(items.words(), items.wrong().get(0));
-      return items.lost().isEmpty()
-          ? passed.as(
-              Outcome.DOUBLED,
-              "Doubled work: " + words + " If that is allowed, set allow-doubles=true.",
-              "doubled work",
-              items.wrong().size(),
-              items.all())
-          : passed.as(
-              Outcome.LOST, "Lost work: " + words, "lost work", items.wrong().size(), items.all());
+      return withWrong(
+          passed,
+          items,
+          "%s, such as %s".formatted(items.words(), items.wrong().get(0)),
+          items.all());
     }
     Optional<String> doubt =
         items.all() == 0

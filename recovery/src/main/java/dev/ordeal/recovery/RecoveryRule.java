@@ -74,6 +74,7 @@ public final class RecoveryRule implements Rule {
   private Optional<String> stuck = Optional.empty();
   private Phase phase = Phase.WAITING;
   private boolean repeatsFaults = true;
+  private boolean doFlowsFail;
   private String judge = "The tests passed";
 
   /**
@@ -109,6 +110,14 @@ public final class RecoveryRule implements Rule {
    */
   public void forgoRepeat() {
     repeatsFaults = false;
+  }
+
+  /**
+   * Sets whether flows have failed ever since the fault, from before any run of the tests.
+   * Leftovers of the tests cannot explain that.
+   */
+  public void setFlowsFail(boolean fail) {
+    doFlowsFail = fail;
   }
 
   /** Has it say that its runs are those of flows. */
@@ -326,6 +335,16 @@ public final class RecoveryRule implements Rule {
         : nanos;
   }
 
+  /** Returns whether the stack is waited for long, or its first wait is over. */
+  public boolean hasFailedLong() {
+    return isWaitingLong() || first.hasFailed();
+  }
+
+  /** Returns a result without any further run, since other evidence has decided. */
+  public RecoveryResult giveUp() {
+    return failed(Outcome.UNCLEAR, Phrases.capitalized(symptom()), "").result();
+  }
+
   /** Describes a stack that is waited for long, or is down, with the new errors in its logs. */
   public Optional<List<String>> suspicion(Supplier<Map<String, List<Containers.LogEntry>>> logs) {
     if (!isWaitingLong() && phase == Phase.WAITING) {
@@ -403,6 +422,7 @@ public final class RecoveryRule implements Rule {
           "no recovery, errors keep returning");
     }
     if (keepsNoData
+        || doFlowsFail
         || first.last().testError().isEmpty()
         || !first.last().endings().isEmpty()
         || failsAsAtFirst()) {

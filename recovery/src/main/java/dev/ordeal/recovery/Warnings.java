@@ -42,6 +42,14 @@ public record Warnings(
         .map(each -> each.step().call())
         .map(this::withoutLimit)
         .ifPresent(all::add);
+    for (BrokenCall.Harm harm : call.map(BrokenCall::harms).orElse(List.of())) {
+      all.add(
+          warning(
+              harm.symptom().heading() + " in " + call.get().step().call().caller(),
+              harm.title(),
+              List.of(new Line("then", harm.then())),
+              harm.symptom()));
+    }
     if (stops.hasDropped()) {
       all.add(
           warning(

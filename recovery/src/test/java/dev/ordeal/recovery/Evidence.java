@@ -28,6 +28,7 @@ final class Evidence {
         Optional.empty(),
         items,
         Optional.empty(),
+        Optional.empty(),
         List.of(),
         stops,
         false,

@@ -62,6 +62,8 @@ record RealCells(
           ServiceFault.ACTION,
           ServiceFault.FAILOVER,
           ServiceFault.KILL,
+          ServiceFault.PAUSE_ONE,
+          ServiceFault.KILL_ONE,
           ServiceFault.RESTART,
           ServiceFault.REPLACE,
           ServiceFault.NEW_ADDRESS,

@@ -110,9 +110,14 @@ final class RecoveryText {
   static List<String> suspicion(Diagnosis diagnosis, Terminal terminal) {
     return suspicion(
         diagnosis,
-        diagnosis.overlaps().isEmpty()
-            ? "it has failed twice; the long wait still runs, to see whether it heals"
-            : "it has shown twice, and a fresh copy is still to confirm it",
+        switch (diagnosis.symptom()) {
+          case DOUBLED_WORK, A_RETRY_REPEATS_A_WRITE, MISSES_ITS_OWN_WRITE ->
+              "it is still to be confirmed";
+          default ->
+              diagnosis.overlaps().isEmpty()
+                  ? "it has failed twice; the long wait still runs, to see whether it heals"
+                  : "it has shown twice, and a fresh copy is still to confirm it";
+        },
         terminal);
   }
 
@@ -123,10 +128,7 @@ final class RecoveryText {
 
   /** Returns such a failure of a search that was stopped. */
   static List<String> unconfirmed(Diagnosis diagnosis, Terminal terminal) {
-    return suspicion(
-        diagnosis,
-        "it has failed twice, but the search was stopped before it was confirmed",
-        terminal);
+    return suspicion(diagnosis, "the search was stopped before it was confirmed", terminal);
   }
 
   /** What a finding is. */

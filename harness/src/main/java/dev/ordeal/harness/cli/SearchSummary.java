@@ -99,7 +99,7 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
       return "the stack cannot be judged, as said above";
     }
     if (hasSuspicions()) {
-      return "there was no time to confirm a suspected failure";
+      return "the search ended before it could confirm a suspected failure";
     }
     if (ended.lacksTime()) {
       return search().tried().trials() == 0
@@ -121,7 +121,7 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
       return "an overlap has no verdict";
     }
     if (!search().untried().isEmpty()) {
-      return "a pass needs trials that were left out, such as " + search().untried().getFirst();
+      return "the search left out %s, which a pass needs".formatted(search().untried().getFirst());
     }
     return search().count(FailureEntry.State.NOT_CHECKED) > 0
         ? "a known scenario could not be checked"

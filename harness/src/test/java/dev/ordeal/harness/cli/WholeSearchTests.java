@@ -16,6 +16,7 @@ import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.report.search.WriteHistory;
 import dev.ordeal.search.ClusterSearch;
 import dev.ordeal.search.MadeUpSearch;
 import dev.ordeal.search.MadeUpSearch.Glance;
@@ -100,6 +101,10 @@ class WholeSearchTests {
           + Result.unwrapped(lastScreen);
     }
 
+    List<Diagnosis> failures() {
+      return record().failures().stream().flatMap(each -> each.diagnoses().stream()).toList();
+    }
+
     Stream<CallRow.Attempt> attempts() {
       return record().calls().stream().flatMap(row -> row.attempts().stream());
     }
@@ -164,7 +169,7 @@ class WholeSearchTests {
     searches =
         chosen
             .map(LongStream::of)
-            .orElse(LongStream.range(0, Rounds.of(500, 5_000)))
+            .orElse(LongStream.range(0, Rounds.of(5 * Trait.values().length, 5_000)))
             .parallel()
             .mapToObj(MadeUpStack::draw)
             .flatMap(stack -> {
@@ -281,8 +286,99 @@ class WholeSearchTests {
   @Test
   void a_late_recovery_is_only_a_warning() {
     holds(
-        is(Truth.WARNED),
+        stack -> stack.is(Trait.RECOVERS_LATE),
         search -> search.exitCode() == 0 && search.lastScreen().contains("recovers late"));
+  }
+
+  @Test
+  void retries_without_a_pause_are_a_warning_with_their_rate() {
+    holds(
+        stack -> stack.is(Trait.RETRIES_AT_ONCE),
+        search ->
+            search.exitCode() == 0
+                && search
+                    .log()
+                    .matches(
+                        "(?s).*worker retries a call to db without a pause, \\d+ times a second.*"));
+  }
+
+  @Test
+  void each_flaw_of_the_office_is_one_failure_with_its_headline() {
+    String oversold = "POST /users/*/buy/* is accepted twice if two users send it at once";
+    Map<Trait, String> titles =
+        Map.of(
+            Trait.LOSES_EVENTS,
+                "the effect of a confirmed POST /users/*/buy/* is lost after worker is",
+            Trait.HAS_TWO_LEADERS,
+                "a confirmed POST /users/*/buy/* takes effect twice after one replica of worker is paused",
+            Trait.OVERSELLS, oversold,
+            Trait.OVERSELLS_TO_TESTS_THAT_COUNT, oversold,
+            Trait.CHARGES_AT_EACH_TRY,
+                "POST /users/*/buy/* takes effect twice if its user tries again after a call to db",
+            Trait.MISSES_AN_UPDATE, "api misses an update from db when their connection is reset",
+            Trait.READS_FROM_STANDBY,
+                "GET /users/* lacks a confirmed POST /users/*/buy/* while api lags behind db",
+            Trait.DROPS_JOB_AFTER_RETRY, "worker drops confirmed work when a call to db fails",
+            Trait.WORKER_KEEPS_LOCK,
+                "the stack does not recover after worker is killed just after a call to db",
+            Trait.STORES_FAILED_RATES,
+                "api does not recover after a call from api to db gets 503 (GET /rates, made once on a fresh stack)");
+    holds(
+        stack -> titles.containsKey(stack.trait()),
+        search ->
+            search.lastScreen().contains("result: 1 new failure")
+                && search.failures().stream()
+                    .allMatch(each -> each.title().startsWith(titles.get(search.stack().trait()))));
+  }
+
+  @Test
+  void a_lost_write_has_a_history_with_the_fault_its_reads_and_a_later_write_that_shows() {
+    holds(
+        stack -> stack.is(Trait.LOSES_EVENTS),
+        search -> {
+          WriteHistory history = search.failures().getFirst().writes().getFirst();
+          return history.users().getFirst().getFirst().fromMillis() < history.faultMillis()
+              && history.users().stream()
+                  .map(user -> user.stream().map(WriteHistory.Request::isWrong).toList())
+                  .toList()
+                  .equals(List.of(List.of(false, true, true), List.of(false, false)));
+        });
+  }
+
+  @Test
+  void a_sound_office_gets_each_further_fault_and_has_its_writes_read_back() {
+    holds(
+        stack -> stack.is(Trait.OFFICE),
+        search ->
+            search
+                    .attempts()
+                    .filter(CallRow.Attempt::wasBroken)
+                    .map(CallRow.Attempt::fault)
+                    .toList()
+                    .containsAll(
+                        List.of(CallFault.KEEP_FAILING, CallFault.DROP_PUSH, CallFault.DELAY_PUSH))
+                && search.record().calls().stream()
+                    .anyMatch(row ->
+                        row.name().endsWith("on a fresh stack")
+                            && row.attempts().getFirst().wasBroken())
+                && search.record().recovery().stream()
+                        .filter(cell -> cell.fault().endsWith(" one"))
+                        .filter(cell ->
+                            cell.words()
+                                .matches(".* has read back (\\d+) of \\1 confirmed writes\\."))
+                        .count()
+                    == 2);
+  }
+
+  @Test
+  void tests_that_count_all_records_judge_each_cell_and_cost_the_search_no_overlap() {
+    holds(
+        stack -> stack.trait().hasTestsThatCount(),
+        search ->
+            search.log().contains("flows alone judge the trials in which Ordeal writes")
+                && search.record().overlaps().stream().anyMatch(row -> row.tried() > 0)
+                && search.log().indexOf("db, kill: ") > search.log().indexOf("the tests now judge")
+                && search.attempts().anyMatch(CallRow.Attempt::wasBroken));
   }
 
   @Test
@@ -391,7 +487,7 @@ class WholeSearchTests {
     }
     assertThat(all)
         .anyMatch(search ->
-            search.log().contains("there was no time to confirm a suspected failure")
+            search.log().contains("the search ended before it could confirm a suspected failure")
                 && search.log().matches("(?s).*could confirm.*recheck \\S+/unconfirmed/.*"));
   }
 
@@ -457,10 +553,7 @@ class WholeSearchTests {
         stack -> expected.containsKey(stack.trait()),
         search -> {
           Finding right = expected.get(search.stack().trait());
-          List<Diagnosis> found =
-              search.record().failures().stream()
-                  .flatMap(each -> each.diagnoses().stream())
-                  .toList();
+          List<Diagnosis> found = search.failures();
           return found.size() == 1
               && found.get(0).title().startsWith(right.title())
               && found.get(0).symptom() == right.symptom();

@@ -203,7 +203,7 @@ class ScenarioTests {
         "at 1s n1 write k0 x ! line 6: expected a JSON value, found 'x'",
         "at 1s ! line 6: expected an event after 'at 1s'",
         "node 3 ! line 6: unknown word 'node'; did you mean nodes? (available: target,"
-            + " stack, workload, world, nodes, heal, until, clients, client-timeout, seed, expect, at, write, delete, read, send, load, run, start, await, watch, fail, interrupt-start, action, refuse, jump-clocks, learn-calls, overlap, drop-call, drop-reply, hold-reply, answer-503, answer-429, kill-caller, kill, power, vanish, cut, pause, fill-disk, fail-fsync, reset, pause-clients, back, slow-disk, delay, fast, wait, await-election, await-read, upgrade, rollback, restart, move, recreate, fail-dns, kill-container, evict, roll-out, scale-down, remove, add, replace, maintain, before, after)",
+            + " stack, workload, world, nodes, heal, until, clients, client-timeout, seed, expect, at, write, delete, read, send, load, run, start, await, watch, fail, interrupt-start, action, refuse, jump-clocks, learn-calls, overlap, drop-call, drop-reply, hold-reply, answer-503, answer-429, kill-caller, keep-failing, drop-push, delay-push, kill, power, vanish, cut, pause, fill-disk, fail-fsync, reset, pause-clients, back, slow-disk, delay, fast, wait, await-election, await-read, upgrade, rollback, restart, move, recreate, fail-dns, kill-container, evict, roll-out, scale-down, remove, add, replace, maintain, before, after)",
         "heal n1:gone ! line 6: heal: unknown kind of fate 'gone': there are dead, paused, cut,"
             + " mute, deaf",
         "heal n1:cut,n2:cut ! line 6: --heal n1:cut,n2:cut: the group on n1 n2 n3 would be left"

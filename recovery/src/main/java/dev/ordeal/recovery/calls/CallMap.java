@@ -3,14 +3,17 @@ package dev.ordeal.recovery.calls;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.runner.walk.Call;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +37,9 @@ public record CallMap(
    *     after those
    */
   public record Entry(Call call, int position, int calls, boolean hasReply) {}
+
+  /** Each of these calls costs a start of the whole stack. */
+  private static final int MOST_OF_FIRST_USE = 3;
 
   private static final String NO_CALLS = "the tests cause no call from one service to another";
 
@@ -89,6 +95,10 @@ public record CallMap(
                 entries.stream().map(each -> each.call().caller()))
             .distinct()
             .toList();
+    for (Call push : pushes(first, second)) {
+      int position = afterRequest.merge(push.request(), 1, Integer::sum);
+      entries.add(new Entry(push, position, position, /* hasReply= */ true));
+    }
     return entries.isEmpty()
         ? new CallMap(
             entries,
@@ -100,6 +110,26 @@ public record CallMap(
                     ? NO_CALLS
                     : "the tests cause different calls in each run"))
         : new CallMap(entries, pooled, callers, remarks(second), Optional.empty());
+  }
+
+  /**
+   * Keeps one push for each pair of services and kind of write, at best with a read just after it.
+   */
+  private static Collection<Call> pushes(RecordedRun first, RecordedRun second) {
+    List<Exchange> requests = second.requests();
+    Set<Call.Request> beforeRead =
+        IntStream.range(1, requests.size())
+            .filter(i -> requests.get(i).isRead())
+            .mapToObj(i -> requests.get(i - 1).request())
+            .collect(Collectors.toSet());
+    Map<Call, Call> chosen = new LinkedHashMap<>();
+    second.pushes().stream()
+        .filter(Set.copyOf(first.pushes())::contains)
+        .sorted(Comparator.comparing(push -> !beforeRead.contains(push.request().orElseThrow())))
+        .forEach(push ->
+            chosen.putIfAbsent(
+                push.at(push.request().map(each -> new Call.Request(each.name(), 1)), 1), push));
+    return chosen.values();
   }
 
   private static List<String> remarks(RecordedRun run) {
@@ -146,6 +176,21 @@ public record CallMap(
       }
     }
     return entries;
+  }
+
+  /** Returns it with the calls that only the first of some runs on a fresh stack has caused. */
+  public CallMap withFirstUse(List<RecordedRun> runs) {
+    Stream<Entry> once =
+        callers.stream()
+            .flatMap(
+                caller -> madeOnce(caller, runs.getFirst(), runs.subList(1, runs.size())).stream())
+            .filter(each -> CallNames.mayFetchFromService(each.call().name()))
+            .limit(MOST_OF_FIRST_USE)
+            .map(each ->
+                new Entry(
+                    each.call().with(Call.When.AT_FIRST_USE), each.position(), each.calls(), true));
+    return new CallMap(
+        Stream.concat(entries.stream(), once).toList(), pooled, callers, remarks, obstacle);
   }
 
   /** Returns whether a call is the one with which a worker fetches its job. */

@@ -123,6 +123,11 @@ public final class CallNames {
         "(POST|PATCH|INSERT|COMMIT|EXEC|[HZ]?(INCR|DECR)(BY)?|[LR]PUSH|XADD|PUBLISH|APPEND)( .*)?");
   }
 
+  /** Returns whether a connection may receive updates after a call of this name. */
+  static boolean maySubscribe(String name) {
+    return mayBlock(name) || name.matches("PING|LISTEN|P?SUBSCRIBE|GET /.*");
+  }
+
   static boolean mayBlock(String name) {
     return name.matches("|gRPC .+|B[LRZ]\\w+|XREAD\\w*");
   }
@@ -142,6 +147,11 @@ public final class CallNames {
   /** Returns whether a call that is not in plain HTTP may fetch data to keep. */
   static boolean mayFetch(String name) {
     return name.matches("|gRPC .+|SELECT .+|FIND|[HM]?GET|HMGET|HGETALL|SMEMBERS");
+  }
+
+  /** Returns whether a call may fetch data from another service than a database. */
+  static boolean mayFetchFromService(String name) {
+    return isOfHttp(name) || name.matches("|gRPC .+");
   }
 
   static boolean isHttp(byte[] beginning) {

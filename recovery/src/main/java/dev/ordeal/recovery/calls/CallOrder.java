@@ -62,7 +62,7 @@ public final class CallOrder {
     named =
         map.entries().stream()
             .map(CallMap.Entry::call)
-            .filter(call -> !call.name().isEmpty())
+            .filter(call -> !call.name().isEmpty() && !call.isPush())
             .map(Call::pair)
             .collect(Collectors.toSet());
   }
@@ -73,7 +73,18 @@ public final class CallOrder {
    */
   public static List<BreakCall> of(CallMap map) {
     CallOrder order = new CallOrder(map);
-    map.entries().forEach(order::add);
+    for (CallMap.Entry entry : map.entries()) {
+      if (entry.call().isPush()) {
+        order.add(step(CallFault.DROP_PUSH, entry, 0), Rank.NEW_WRITE);
+        order.add(step(CallFault.DELAY_PUSH, entry, 0), Rank.NEW_WRITE);
+      } else if (entry.call().isMadeOnce()) {
+        boolean isOfHttp = CallNames.isOfHttp(entry.call().name());
+        order.add(
+            step(isOfHttp ? CallFault.ANSWER_503 : CallFault.DROP_CALL, entry, 0), Rank.NEW_READ);
+      } else {
+        order.add(entry);
+      }
+    }
     return Stream.of(
             order.sorted(),
             new CallOrder(map).kills(),
@@ -123,7 +134,8 @@ public final class CallOrder {
         inTransaction.remove(call.pair());
       }
       if ((kind == Kind.COMMIT || (kind == Kind.WRITE && !isCommittedLater(entry)))
-          && !inTransaction.contains(call.pair())) {
+          && !inTransaction.contains(call.pair())
+          && !call.isMadeOnce()) {
         writes
             .computeIfAbsent(
                 new Work(call.caller(), call.request(), call.when()), any -> new ArrayList<>())
@@ -153,6 +165,13 @@ public final class CallOrder {
                 && call.request().equals(write.call().request()))
         .takeWhile(call -> !CallNames.beginsTransaction(call.name()))
         .anyMatch(call -> call.name().equals("COMMIT"));
+  }
+
+  /**
+   * Returns the fault that lets the call of a step keep failing, so that a retry cannot hide it.
+   */
+  public static BreakCall lasting(BreakCall step) {
+    return new BreakCall(CallFault.KEEP_FAILING, step.call(), step.position(), 1, 0);
   }
 
   /** Returns the same fault for a request that cannot be sent again: the tests repeat it. */
@@ -258,6 +277,8 @@ public final class CallOrder {
     for (CallMap.Entry entry : map.entries()) {
       // A worker may wait for a job for ever.
       if (entry.hasReply()
+          && !entry.call().isPush()
+          && !entry.call().isMadeOnce()
           && !(map.beginsJob(entry.call()) && CallNames.mayBlock(entry.call().name()))) {
         chosen.merge(
             entry.call().pair(),

@@ -78,6 +78,11 @@ public final class Exchange implements CallTaps.Observer {
     return other;
   }
 
+  /** Returns an exchange for a further try of the same bytes. */
+  public Exchange retry(long nanos) {
+    return with(bytes(), nanos);
+  }
+
   /** Returns whether it is a further copy of a request. */
   public boolean isResent() {
     return isResent;

@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 public final class MissedEffect {
   private static final Pattern TIME_OF_DAY = Pattern.compile("\\d:\\d\\d");
 
+  /** Tests that leave more time between a write and a read may be sleeping on purpose. */
+  private static final long AT_ONCE_NANOS = 190_000_000L;
+
   private final Exchange write;
   private final Exchange read;
   private final Answer missed;
@@ -87,6 +90,14 @@ public final class MissedEffect {
   public boolean isEvident() {
     return !lookedUsual
         || (missed.isRead() && usual.missingValues(write, read.request(), missed).isPresent());
+  }
+
+  /** Returns whether the tests have sent the read just after the write, and only once. */
+  public boolean isExpectedAtOnce(RecordedRun run) {
+    return usual.quickestNanos(write.request(), read.request()) < AT_ONCE_NANOS
+        && run.requests().stream()
+            .filter(each -> each.beganNanos() >= write.beganNanos())
+            .noneMatch(each -> !each.equals(read) && each.line().equals(read.line()));
   }
 
   public Exchange write() {

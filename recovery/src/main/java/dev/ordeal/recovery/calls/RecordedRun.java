@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +61,13 @@ public final class RecordedRun implements CallTaps.Listener {
   private final AtomicLong freeBytes = new AtomicLong(MOST_BYTES);
   private final List<Exchange> requests = new ArrayList<>();
   private final List<SeenCall> calls = new ArrayList<>();
+
+  /** The first push to each service after each write. */
+  private final Map<Call, SeenCall> pushes = new LinkedHashMap<>();
+
+  /** The calls that have followed one that keeps failing, and are like it. */
+  private final List<Hit> furtherTries = new ArrayList<>();
+
   private final IdentityHashMap<Exchange, CallTaps.Handle> handles = new IdentityHashMap<>();
   private final Map<String, Integer> requestCounts = new HashMap<>();
   private final Map<Call, Integer> callCounts = new HashMap<>();
@@ -148,7 +156,34 @@ public final class RecordedRun implements CallTaps.Listener {
             && latestWriteTo(call.service())
                 .filter(write -> !write.equals(jobs.get(caller)))
                 .isPresent();
-    return beginsJob ? called(call, caller, beginning, /* isAtReply= */ true) : Decision.PASS;
+    Decision ofJob =
+        beginsJob ? called(call, caller, beginning, /* isAtReply= */ true) : Decision.PASS;
+    if (!ofJob.action().equals(Action.PASS)) {
+      return ofJob;
+    }
+    Decision ofPush = heardPush(call, caller, beginning);
+    return ofPush.equals(Decision.PASS) ? ofJob : ofPush;
+  }
+
+  /** A push belongs to the latest write that has reached its server. */
+  @Override
+  public synchronized Decision heardPush(CallTaps.Handle handle, String caller, byte[] beginning) {
+    Optional<Exchange> write = latestWriteTo(handle.service());
+    if (write.isEmpty() || !CallNames.maySubscribe(names.of(beginning))) {
+      return Decision.PASS;
+    }
+    Call call =
+        new Call(
+            write.map(Exchange::request),
+            caller,
+            handle.service(),
+            Call.PUSH,
+            1,
+            Call.When.AFTER_REQUEST);
+    SeenCall push = new SeenCall(call, Optional.of(call), Optional.empty(), write, 0, 0);
+    return pushes.putIfAbsent(call, push) == null
+        ? aim(push, handle).orElse(Decision.PASS)
+        : Decision.PASS;
   }
 
   private Optional<Exchange> latestWriteTo(String dependency) {
@@ -221,18 +256,35 @@ public final class RecordedRun implements CallTaps.Listener {
     if (dying.equals(Optional.of(caller))) {
       return new Decision(Action.of(CallFault.DROP_CALL), call);
     }
-    if (hasAimed || fault.filter(each -> each.fits(call)).isEmpty()) {
-      return new Decision(Action.PASS, call);
+    Optional<Hit> failing =
+        hit.filter(first ->
+            fault.orElseThrow().way() == CallFault.KEEP_FAILING
+                && first.call().kind().equals(kind));
+    if (failing.isPresent()) {
+      furtherTries.add(new Hit(call, requests.size(), clock.getAsLong()));
+      boolean isOver = clock.getAsLong() - failing.get().nanos() >= CallFault.FAILING.toNanos();
+      return new Decision(isOver ? Action.PASS : actionOf(CallFault.KEEP_FAILING, call), call);
     }
-    hasAimed = true;
-    Action action = aimAt(call, handle, fault.orElseThrow().way());
-    fault.orElseThrow().whenAimed().accept(this);
-    return new Decision(action, call);
+    return aim(call, handle).orElse(new Decision(Action.PASS, call));
   }
 
-  private Action aimAt(SeenCall call, CallTaps.Handle handle, CallFault way) {
+  /** Breaks a call if it is the first that the fault fits. */
+  private Optional<Decision> aim(SeenCall call, CallTaps.Handle handle) {
+    if (hasAimed || fault.filter(each -> each.fits(call)).isEmpty()) {
+      return Optional.empty();
+    }
+    hasAimed = true;
+    CallFault way = fault.orElseThrow().way();
+    follow(call, handle, way);
+    fault.orElseThrow().whenAimed().accept(this);
+    return Optional.of(new Decision(actionOf(way, call), call));
+  }
+
+  private void follow(SeenCall call, CallTaps.Handle handle, CallFault way) {
     if (way.isErrorAnswer()) {
       call.answerWithError();
+    } else if (way == CallFault.DELAY_PUSH) {
+      heldReply = Optional.of(handle);
     }
     switch (way.moment()) {
       case AFTER_CALL -> {
@@ -247,7 +299,17 @@ public final class RecordedRun implements CallTaps.Listener {
         call.whenAnswered(() -> noteHold(call));
       }
     }
-    return Action.of(way == CallFault.KILL_CALLER ? CallFault.HOLD_REPLY : way);
+  }
+
+  private static Action actionOf(CallFault way, SeenCall call) {
+    return Action.of(
+        switch (way) {
+          case KILL_CALLER, DELAY_PUSH -> CallFault.HOLD_REPLY;
+          case DROP_PUSH -> CallFault.DROP_REPLY;
+          case KEEP_FAILING ->
+              CallNames.isOfHttp(call.kind().name()) ? CallFault.ANSWER_503 : CallFault.DROP_CALL;
+          default -> way;
+        });
   }
 
   private synchronized void noteHit(SeenCall call) {
@@ -407,5 +469,13 @@ public final class RecordedRun implements CallTaps.Listener {
 
   synchronized List<SeenCall> calls() {
     return List.copyOf(calls);
+  }
+
+  synchronized List<Call> pushes() {
+    return List.copyOf(pushes.keySet());
+  }
+
+  synchronized List<Hit> furtherTries() {
+    return List.copyOf(furtherTries);
   }
 }

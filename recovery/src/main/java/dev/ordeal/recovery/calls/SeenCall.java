@@ -65,7 +65,7 @@ public final class SeenCall implements CallTaps.Observer {
   }
 
   public boolean is(Call call) {
-    return inRun.equals(call.when() == Call.When.AFTER_START ? call.with(Call.When.IN_RUN) : call)
+    return inRun.equals(call.isMadeOnce() ? call.with(Call.When.IN_RUN) : call)
         || inRequest.equals(Optional.of(call));
   }
 

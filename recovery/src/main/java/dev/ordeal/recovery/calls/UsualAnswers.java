@@ -131,6 +131,16 @@ public final class UsualAnswers {
     return run.requests().stream().filter(each -> each.request().equals(request)).findFirst();
   }
 
+  /** Returns the shortest time from the beginning of one request to that of another. */
+  long quickestNanos(Call.Request from, Call.Request to) {
+    return latest.stream()
+        .flatMap(run ->
+            find(run, from)
+                .flatMap(one -> find(run, to).map(other -> other.beganNanos() - one.beganNanos()))
+                .stream())
+        .reduce(Long.MAX_VALUE, Math::min);
+  }
+
   /** Returns whether a request has got a status that it gets in runs that pass. */
   public boolean hasUsualStatus(Exchange exchange) {
     return knows(exchange.request())

@@ -14,9 +14,11 @@ import dev.ordeal.recovery.calls.MissedEffect;
 import dev.ordeal.recovery.calls.RecordedRun;
 import dev.ordeal.recovery.calls.RecordedRun.Fault;
 import dev.ordeal.recovery.calls.RecordedRun.Hit;
+import dev.ordeal.recovery.calls.RetryStorm;
 import dev.ordeal.recovery.calls.SeenCall;
 import dev.ordeal.recovery.flows.Flow;
 import dev.ordeal.report.search.CallFault;
+import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.walk.Call;
 import dev.ordeal.runner.walk.WalkStep.BreakCall;
@@ -56,6 +58,7 @@ final class CallBreaker {
   private final RunningCopy copy;
   private final RunRecorder recorder;
   private final CallerRestarts restarts;
+  private final SecondTries secondTries;
   private final CallMap map;
   private final BreakCall step;
   private final Patience patience;
@@ -70,6 +73,7 @@ final class CallBreaker {
   private Optional<Hit> hit = Optional.empty();
   private Optional<MissedEffect> missed = Optional.empty();
   private final List<SeenCall> hitCalls = new ArrayList<>();
+  private final List<BrokenCall.Harm> harms = new ArrayList<>();
   private boolean isDoneTwice;
   private boolean waitedWithoutLimit;
   private boolean failsWhenRepeated;
@@ -85,6 +89,7 @@ final class CallBreaker {
       RunningCopy copy,
       RunRecorder recorder,
       CallerRestarts restarts,
+      SecondTries secondTries,
       CallMap map,
       BreakCall step,
       Patience patience,
@@ -95,6 +100,7 @@ final class CallBreaker {
     this.copy = copy;
     this.recorder = recorder;
     this.restarts = restarts;
+    this.secondTries = secondTries;
     this.map = map;
     this.step = step;
     this.patience = patience;
@@ -112,7 +118,7 @@ final class CallBreaker {
 
   /** Returns whether the caller may still have its circuit breaker open after an error answer. */
   boolean mayBackOff() {
-    return step.way().isErrorAnswer()
+    return (step.way().isErrorAnswer() || step.way() == CallFault.KEEP_FAILING)
         && openConnections() == 0
         && copy.now() - copy.faults().changedAtNanos() < BACK_OFF_NANOS;
   }
@@ -141,7 +147,13 @@ final class CallBreaker {
   void breakCall(Requester first, Supplier<Requester> tests, boolean isThorough) {
     requester = first;
     if (step.runs() == 0) {
-      breakBetweenRuns();
+      // A request that is sent again may be refused, or may leave a worker nothing to do.
+      if (flow().isPresent()) {
+        breakInRuns();
+      }
+      if (hits() == 0) {
+        breakBetweenRuns();
+      }
       return;
     }
     if (step.call().when() == Call.When.AFTER_START) {
@@ -172,16 +184,53 @@ final class CallBreaker {
     }
     // Further requests could bring the effect about, or change what the read gets.
     missed.filter(effect -> !waitsForRecovery(effect)).ifPresent(this::awaitEffect);
+    missed.filter(this::wasStale).map(this::staleRead).ifPresent(harms::add);
     if (missed.filter(MissedEffect::persists).isEmpty()) {
+      hit.flatMap(each -> each.call().exchange())
+          .flatMap(failed -> secondTries.after(step, failed))
+          .ifPresent(harms::add);
       hit.map(Hit::call)
-          .filter(call -> call.exchange().isPresent())
+          .filter(call -> call.exchange().isPresent() && harms.isEmpty())
           .ifPresent(this::resendIntoFault);
     }
   }
 
+  private boolean wasStale(MissedEffect effect) {
+    return step.way() == CallFault.DELAY_PUSH
+        && effect.isEvident()
+        && !effect.mayBeOutage()
+        && effect.isExplained()
+        && effect.isExpectedAtOnce(broken.orElseThrow().run());
+  }
+
+  private BrokenCall.Harm staleRead(MissedEffect effect) {
+    return new BrokenCall.Harm(
+        "%s lacks a confirmed %s while %s lags behind %s"
+            .formatted(
+                effect.read().request().name(),
+                effect.write().request().name(),
+                caller(),
+                step.call().dependency()),
+        effect.words()
+            + ", which the tests expect at once. The write showed once the delay had ended",
+        Diagnosis.Symptom.MISSES_ITS_OWN_WRITE);
+  }
+
+  private BrokenCall.Harm retryStorm(RetryStorm storm) {
+    return new BrokenCall.Harm(
+        "%s retries a call to %s without a pause, %s times a second"
+            .formatted(caller(), step.call().dependency(), storm.perSecond()),
+        "%s made that call %s times in %s s"
+            .formatted(caller(), storm.tries(), CallFault.FAILING.toSeconds()),
+        Diagnosis.Symptom.RETRIES_WITHOUT_A_PAUSE);
+  }
+
   private boolean hasShownNothing() {
     return hits() == 0
-        || (hits() == 1 && !waitedWithoutLimit && brokenRun().orElseThrow().isGood());
+        || (hits() == 1
+            && !waitedWithoutLimit
+            && harms.isEmpty()
+            && brokenRun().orElseThrow().isGood());
   }
 
   /** Keeps what the flow has seen if the call does not come again, since the stack may be stuck. */
@@ -206,9 +255,15 @@ final class CallBreaker {
   }
 
   private Fault fault(Predicate<SeenCall> target) {
-    return step.way() == CallFault.KILL_CALLER
-        ? new Fault(step.way(), target, restarts::killSoon)
-        : new Fault(step.way(), target);
+    return switch (step.way()) {
+      case KILL_CALLER -> new Fault(step.way(), target, restarts::killSoon);
+      case DELAY_PUSH ->
+          new Fault(
+              step.way(),
+              target,
+              run -> copy.trafficClock().after(CallFault.DELAY.toNanos(), run::releaseReply));
+      default -> new Fault(step.way(), target);
+    };
   }
 
   private void breakAfterStart() {
@@ -246,7 +301,7 @@ final class CallBreaker {
   private void breakInRuns() {
     boolean isByPosition = false;
     for (int tries = patience == Patience.FIRST_LOOK ? MISSES : 2 * MISSES;
-        tries > 0 && hits() < step.runs();
+        tries > 0 && hits() < Math.max(1, step.runs());
         runs++) {
       RunRecorder.Ended ended = requester.run(Optional.of(fault(target(isByPosition))));
       recorder.flush();
@@ -260,6 +315,11 @@ final class CallBreaker {
         if (step.way().isLasting()) {
           copy.poll(() -> hasGoneOn(ended.run(), now.get()), now.get().nanos() + HOLD_NANOS);
           waitedWithoutLimit = !hasGoneOn(ended.run(), now.get()) && !ended.run().isFull();
+        } else if (step.way() == CallFault.KEEP_FAILING) {
+          copy.sleepUntil(now.get().nanos() + CallFault.FAILING.plus(RetryStorm.CALM).toNanos());
+          RetryStorm.in(ended.run(), map.count(step.call()))
+              .map(this::retryStorm)
+              .ifPresent(harms::add);
         }
       } else {
         tries--;
@@ -329,6 +389,9 @@ final class CallBreaker {
       if (!isSuspected && waited >= SUSPICIOUS_NANOS && effect.persists()) {
         isSuspected = true;
         events.accept(new CopyEvent.Suspected(List.of(effect.words())));
+        if (effect.isEvident()) {
+          events.accept(new CopyEvent.Explained(evidence().loss()));
+        }
       }
       copy.sleepUntil(
           copy.now() + Math.min(10 * SECOND, Math.max(BETWEEN_READS_NANOS, waited / 4)));
@@ -364,7 +427,6 @@ final class CallBreaker {
 
   /** Completes the evidence of the fault, once the rule of recovery has this result. */
   BrokenCall examine(RecoveryResult result, RecoveryRule rule) {
-    Optional<Exchange> request = hit.flatMap(each -> each.call().exchange());
     if (result.outcome().isPass()) {
       missed.filter(this::waitsForRecovery).ifPresent(this::awaitEffect);
     } else if (rule.wasRepaired()
@@ -373,6 +435,11 @@ final class CallBreaker {
         && (hits() > 1 || resends > 0)) {
       failsWhenRepeated = !passesWithoutFault(hit.get().call().cause());
     }
+    return evidence();
+  }
+
+  private BrokenCall evidence() {
+    Optional<Exchange> request = hit.flatMap(each -> each.call().exchange());
     return new BrokenCall(
         step,
         hits(),
@@ -390,7 +457,8 @@ final class CallBreaker {
                 new BrokenCall.Missed(effect.words(), brokenRun().orElseThrow(), doubtOf(effect))),
         failsWhenRepeated,
         brokenRun().filter(any -> isDoneTwice),
-        flow().map(Flow::words));
+        flow().map(Flow::words),
+        List.copyOf(harms));
   }
 
   private Optional<String> doubtOf(MissedEffect effect) {

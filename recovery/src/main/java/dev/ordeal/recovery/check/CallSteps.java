@@ -16,6 +16,7 @@ import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.recovery.flows.Users;
 import dev.ordeal.recovery.overlaps.OverlapFate;
 import dev.ordeal.recovery.overlaps.OverlapMap;
+import dev.ordeal.report.search.CallFault;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import dev.ordeal.runner.walk.Call;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -36,6 +38,7 @@ final class CallSteps {
   private final TestRuns runs;
   private final RunRecorder recorder;
   private final CallerRestarts restarts;
+  private final SecondTries secondTries;
   private final Users users;
   private final Optional<Lessons> lessons;
 
@@ -58,9 +61,13 @@ final class CallSteps {
     this.runs = runs;
     users = flows.users();
     lessons = flows.lessons();
-    inPlaceOfTests = lessons.filter(any -> flows.spareRuns()).map(Lessons::flows);
+    inPlaceOfTests =
+        lessons.filter(any -> flows.spareRuns() || flows.haveSpoiledTests()).map(Lessons::flows);
     recorder = runs.recorder(lessons.map(Lessons::names).orElseGet(CallNames::new));
     restarts = new CallerRestarts(copy, recorder, runs, moments);
+    secondTries =
+        new SecondTries(
+            copy, recorder, users, lessons.map(each -> each.flows().readBacks()).orElse(List.of()));
   }
 
   /**
@@ -87,12 +94,13 @@ final class CallSteps {
     requests =
         Optional.of(
             OverlapMap.of(
-                ofFlows.get(1),
-                ofFlows.get(2),
-                recorder.resender().mode(),
-                lessons.map(each -> each.flows().sequels()).orElse(Map.of()),
-                runs.baseline().runNanos()));
-    map = Optional.of(blindSpot.map(seen::withRemark).orElse(seen));
+                    ofFlows.get(1),
+                    ofFlows.get(2),
+                    recorder.resender().mode(),
+                    lessons.map(each -> each.flows().sequels()).orElse(Map.of()),
+                    runs.baseline().runNanos())
+                .withContested(lessons.map(each -> each.flows().contested()).orElse(Set.of())));
+    map = Optional.of(blindSpot.map(seen::withRemark).orElse(seen).withFirstUse(ofFlows));
     return map.get();
   }
 
@@ -165,26 +173,37 @@ final class CallSteps {
       Duration effectLimit,
       boolean isThorough,
       Consumer<CopyEvent> events) {
-    Optional<Requester> flow =
+    // Only the tests can say which reads must work at once.
+    Requester first =
         step.call()
             .request()
-            .flatMap(request -> requesters.computeIfAbsent(request, this::requesterOf));
-    Requester first =
-        flow.filter(any -> step.call().when() != Call.When.AFTER_START).orElseGet(this::tests);
+            .filter(any ->
+                (inPlaceOfTests.isPresent() || step.runs() == 0)
+                    && step.way() != CallFault.DELAY_PUSH)
+            .flatMap(request -> requesters.computeIfAbsent(request, this::requesterOf))
+            .orElseGet(this::tests);
     if (isThorough) {
       tests(); // After the fault, they may no longer pass.
     }
     CallBreaker breaker =
         new CallBreaker(
-            copy, recorder, restarts, map.orElseThrow(), step, patience, effectLimit, events);
+            copy,
+            recorder,
+            restarts,
+            secondTries,
+            map.orElseThrow(),
+            step,
+            patience,
+            effectLimit,
+            events);
     latest = Optional.of(breaker);
     isJudged = false;
     breaker.breakCall(first, this::tests, isThorough);
   }
 
   private Optional<Requester> requesterOf(Call.Request request) {
-    return inPlaceOfTests
-        .flatMap(flows -> flows.showing(request))
+    return lessons
+        .flatMap(each -> each.flows().showing(request))
         .flatMap(flow -> FlowRequester.of(copy, recorder, users, flow));
   }
 

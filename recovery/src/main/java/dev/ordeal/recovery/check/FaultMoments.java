@@ -90,7 +90,7 @@ final class FaultMoments {
         steps.stream()
             .filter(step -> !(step instanceof WalkStep.FailSuite))
             .filter(step -> !(step instanceof WalkStep.AwaitSuite))
-            .filter(step -> !(step instanceof WalkStep.InterruptStart))
+            .filter(step -> !step.startsStack())
             .map(WalkStep::action)
             .toList());
   }
@@ -176,7 +176,7 @@ final class FaultMoments {
   private boolean prepare() {
     boolean isFirst = !hasHadFault;
     hasHadFault = true;
-    traffic.prepare();
+    traffic.prepare(servicesOf(present.nodes()));
     return isFirst;
   }
 

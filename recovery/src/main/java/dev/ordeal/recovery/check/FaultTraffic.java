@@ -1,14 +1,18 @@
 package dev.ordeal.recovery.check;
 
+import dev.ordeal.recovery.CopyEvent;
 import dev.ordeal.recovery.GracefulStops;
+import dev.ordeal.recovery.OutcomeRule;
 import dev.ordeal.recovery.RunningCopy;
 import dev.ordeal.recovery.flows.Flow;
 import dev.ordeal.recovery.traffic.CopyTraffic;
+import dev.ordeal.recovery.traffic.WriteCount;
 import dev.ordeal.runner.cells.RecoveryResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Sends repeated requests during each fault, and adds their outcomes to the evidence. */
 final class FaultTraffic {
@@ -28,6 +32,7 @@ final class FaultTraffic {
   private final TrafficSource source;
   private final RecoveryEvidence evidence;
   private final Optional<ItemClients> items;
+  private final boolean allowsDoubles;
 
   /** The traffic whose requests have stopped working. */
   private Optional<CopyTraffic> stale = Optional.empty();
@@ -42,7 +47,9 @@ final class FaultTraffic {
       RunningCopy copy,
       TrafficSource source,
       RecoveryEvidence evidence,
-      Optional<ItemClients> items) {
+      Optional<ItemClients> items,
+      boolean allowsDoubles) {
+    this.allowsDoubles = allowsDoubles;
     this.copy = copy;
     this.source = source;
     this.evidence = evidence;
@@ -61,7 +68,7 @@ final class FaultTraffic {
    * Raises the traffic to its full rate for a fault, with new requests if the old ones have stopped
    * working.
    */
-  void prepare() {
+  void prepare(List<String> services) {
     source.beginUntapped();
     if (stale.isPresent() && stale.equals(source.sending())) {
       // The write of an item would be taken for a request of the tests, and be repeated.
@@ -71,7 +78,46 @@ final class FaultTraffic {
       items.ifPresent(ItemClients::start);
     }
     isMeasuring = source.sending().isPresent();
+    keepReceipts(services);
     source.sending().ifPresent(each -> each.fullUntil(Long.MAX_VALUE));
+  }
+
+  /** Has users send writes that will be read back, above all to these services. */
+  void keepReceipts(List<String> services) {
+    source.sending().ifPresent(each -> each.keepReceipts(services));
+  }
+
+  /** Adds the confirmed writes to the evidence if any has taken effect twice, and says whether. */
+  boolean findsDoubles() {
+    Optional<WriteCount> writes =
+        source
+            .sending()
+            .filter(any -> isMeasuring && !allowsDoubles)
+            .flatMap(CopyTraffic::findDoubles);
+    writes.ifPresent(evidence::add);
+    return writes.isPresent();
+  }
+
+  /**
+   * Reads the confirmed writes back, adds them to the evidence, and says whether all are right.
+   *
+   * @param passed the result of the tests
+   * @param events hears of a suspicion
+   */
+  boolean readBack(RecoveryResult passed, Duration limit, Consumer<CopyEvent> events) {
+    Consumer<WriteCount> suspected =
+        writes -> {
+          evidence.add(writes);
+          RecoveryResult likely = OutcomeRule.withWrites(passed, writes, /* hadFault= */ true);
+          if (evidence.hasNewFaults()) {
+            events.accept(new CopyEvent.Suspected(List.of(likely.words())));
+            events.accept(evidence.explainEarly(likely));
+          }
+        };
+    Optional<WriteCount> writes =
+        source.sending().flatMap(each -> each.readBack(limit, allowsDoubles, suspected));
+    writes.ifPresent(evidence::add);
+    return writes.stream().allMatch(each -> each.count().wrong().isEmpty());
   }
 
   /** Returns the flows that it sends. */
@@ -150,7 +196,7 @@ final class FaultTraffic {
    *
    * @param endedNanos when the last fault ended
    */
-  void examine(RecoveryResult result, long endedNanos, Duration limit) {
+  void examine(RecoveryResult result, long endedNanos, Duration limit, Consumer<CopyEvent> events) {
     boolean isPass = result.outcome().isPass();
     Optional<Long> recoveredNanos =
         Optional.of(endedNanos + result.millis() * 1_000_000).filter(any -> isPass);
@@ -160,7 +206,7 @@ final class FaultTraffic {
     stale = source.sending().filter(any -> seen.filter(CopyTraffic.Seen::isAnyStale).isPresent());
     isMeasuring = false;
     hasStoppedAny = false;
-    if (isPass && source.harm().isEmpty()) {
+    if (isPass && source.harm().isEmpty() && readBack(result, limit, events)) {
       evidence.lostReads(source.findLostReads(limit));
     }
     source.harm().ifPresent(evidence::trafficHarmed);

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * Follows a first start in which a service or job is killed. The tests begin only after that kill,
  * so that it cannot interrupt them or their set-up.
  */
-final class FirstStart {
+final class FirstStart implements DisturbedStart {
   private static final long POLL_NANOS = 200_000_000L;
   private static final long LEAST_QUIET_NANOS = 10_000_000_000L;
 
@@ -31,6 +31,7 @@ final class FirstStart {
   private final Duration limit;
   private final Coordinator coordinator;
   private final RecoveryEvidence evidence;
+  private final Consumer<String> killed;
   private final long beganNanos;
 
   /** Without a call for this long, the service has finished its start. */
@@ -47,13 +48,16 @@ final class FirstStart {
    * Begins to follow a start.
    *
    * @param limit how long the services and jobs may take to start, beyond twice their usual time
+   * @param killed hears of the kill
    */
   FirstStart(
       RunningCopy copy,
       WalkStep.InterruptStart step,
       Duration limit,
       Coordinator coordinator,
-      RecoveryEvidence evidence) {
+      RecoveryEvidence evidence,
+      Consumer<String> killed) {
+    this.killed = killed;
     this.copy = copy;
     this.step = step;
     start = copy.containers().interruptStart(step.service(), step.call());
@@ -68,13 +72,8 @@ final class FirstStart {
             .orElse(RecoveryResult.SLACK.toNanos());
   }
 
-  /**
-   * Starts the services, and waits until the tests can begin. Returns a result instead if the
-   * services do not all start.
-   *
-   * @param killed hears of the kill
-   */
-  Optional<RecoveryResult> startServices(Consumer<String> killed) {
+  @Override
+  public Optional<RecoveryResult> startServices() {
     while (true) {
       InterruptedStart.State state = start.advance();
       long now = copy.now();
@@ -111,8 +110,8 @@ final class FirstStart {
             || now - allStartedNanos.get() > LONGEST_WATCH * quietNanos);
   }
 
-  /** Hears a run of the set-up or the tests, until they have passed. */
-  void observed(Observation run) {
+  @Override
+  public void observed(Observation run) {
     lastRun = Optional.of(run);
     if (!run.isGood()) {
       suspectIfLong(run.problem());
@@ -131,7 +130,7 @@ final class FirstStart {
   }
 
   private long sinceKill() {
-    return start.killedAtNanos().map(killed -> copy.now() - killed).orElse(0L);
+    return start.killedAtNanos().map(nanos -> copy.now() - nanos).orElse(0L);
   }
 
   private String symptom(String problem) {
@@ -139,8 +138,8 @@ final class FirstStart {
         .formatted(sinceKill() / 1_000_000_000L, step.service(), problem);
   }
 
-  /** Returns the result that ends the trial, unless the kill has happened and the tests pass. */
-  Optional<RecoveryResult> resultAfter(RecoveryResult ofTests) {
+  @Override
+  public Optional<RecoveryResult> resultAfter(RecoveryResult ofTests) {
     if (!ofTests.outcome().isPass()) {
       return Optional.of(
           failure(
@@ -165,7 +164,15 @@ final class FirstStart {
           "The stack did not start, although nothing was killed: " + problem + ".");
     }
     evidence.add(
-        new RecoveryEvidence.FailedStart(step, start.killedAtNanos().orElseThrow(), problem));
-    return RecoveryResult.ofFirstStart(step.service(), sinceKill() / 1_000_000, symptom(problem));
+        new RecoveryEvidence.FailedStart(
+            step.service(),
+            "%s was killed at its call number %s to its dependencies, and was started again"
+                .formatted(step.service(), step.call()),
+            start.killedAtNanos().orElseThrow(),
+            problem));
+    return RecoveryResult.ofFirstStart(
+        "no start after a kill at the first start of " + step.service(),
+        sinceKill() / 1_000_000,
+        symptom(problem));
   }
 }

@@ -138,6 +138,7 @@ final class FlowSource {
         .filter(each -> open(each.runs().getLast()).isEmpty() && work(each.flows()))
         .isPresent()) {
       lessons = offered;
+      lessons.filter(Lessons::spoilsTests).ifPresent(this::replaceTests);
       return Optional.empty();
     }
     return learn();
@@ -154,8 +155,32 @@ final class FlowSource {
                 IntStream.range(0, 2).anyMatch(any -> users.through(flow, client()).hasWorked()));
   }
 
+  boolean haveSpoiledTests() {
+    return lessons.filter(Lessons::spoilsTests).isPresent();
+  }
+
+  /** Has the flows judge this copy, since its tests keep failing. Returns false if they cannot. */
+  boolean takeOver() {
+    Optional<Lessons> writing =
+        lessons.filter(each ->
+            !hasItems
+                && !runs.hasStarted()
+                && !each.flows().byStep().isEmpty()
+                && work(each.flows()));
+    writing.map(Lessons::spoilingTests).ifPresent(this::replaceTests);
+    return writing.isPresent();
+  }
+
+  private void replaceTests(Lessons spoiling) {
+    lessons = Optional.of(spoiling);
+    runs.replaceTests(new FlowWatch(copy, runs, this, spoiling.flows().forTraffic())::failure);
+  }
+
   /** Forgets the flows and learns them again, or says why there are none. */
   Optional<String> learnAnew() {
+    if (haveSpoiledTests()) {
+      return Optional.empty();
+    }
     passed.clear();
     return learn();
   }
@@ -183,7 +208,8 @@ final class FlowSource {
                   List.copyOf(passed),
                   runNanos,
                   flows,
-                  sparesRuns));
+                  sparesRuns,
+                  /* spoilsTests= */ false));
     }
     return obstacle;
   }

@@ -26,6 +26,8 @@ final class FlowWatch {
   private final TestRuns runs;
   private final FlowSource source;
   private final List<Flow> flows;
+  private boolean hasFailed;
+  private boolean hasEverWorked;
 
   /** Creates a watch. Without flows, it sees nothing and waits for nothing. */
   FlowWatch(RunningCopy copy, TestRuns runs, FlowSource source, List<Flow> flows) {
@@ -41,11 +43,19 @@ final class FlowWatch {
 
   /** Returns the error of the first flow that does not work. */
   Optional<String> failure() {
-    return flows.stream()
-        .map(this::send)
-        .filter(user -> !user.hasWorked())
-        .findFirst()
-        .map(user -> user.taken().getLast().words());
+    Optional<String> error =
+        flows.stream()
+            .map(this::send)
+            .filter(user -> !user.hasWorked())
+            .findFirst()
+            .map(user -> user.taken().getLast().words());
+    hasFailed |= error.isPresent();
+    hasEverWorked |= error.isEmpty();
+    return error;
+  }
+
+  boolean haveAlwaysFailed() {
+    return hasFailed && !hasEverWorked;
   }
 
   /** An answer may lack a word by chance, if a background job was quicker than usual. */

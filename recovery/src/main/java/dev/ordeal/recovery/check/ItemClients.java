@@ -191,24 +191,16 @@ final class ItemClients {
         copy.now() - from);
   }
 
-  /** A slow worker has lost nothing, so the limit counts from the last item that has turned up. */
   private void awaitItems(Duration limit) {
-    for (long since = copy.now(); ; ) {
-      List<Integer> missing = ledger.missing();
-      look(missing);
-      long now = copy.now();
-      since = ledger.missing().size() < missing.size() ? now : since;
-      long left = since + limit.toNanos() - now;
-      if (ledger.missing().isEmpty() || left <= 0) {
-        return;
-      }
-      lastMissedNanos = now;
-      copy.sleepUntil(
-          now
-              + Math.min(
-                  left,
-                  Math.max(usualMentions == 0 ? QUICK_PAUSE : 2 * SECOND, (now - since) / 2)));
-    }
+    ledger.await(
+        limit,
+        usualMentions == 0 ? QUICK_PAUSE : 2 * SECOND,
+        copy::now,
+        nanos -> {
+          lastMissedNanos = copy.now();
+          copy.sleepUntil(copy.now() + nanos);
+        },
+        this::look);
   }
 
   private void look(List<Integer> ids) {

@@ -39,6 +39,7 @@ final class OverlapRun implements Client {
   private final RecordedRun run;
   private final FlowClient client;
   private Optional<RunAnswers.SentCopy> copy = Optional.empty();
+  private Optional<TestRequest> ofRival = Optional.empty();
   private Optional<Call.Request> waiting = Optional.empty();
   private long blockedFromNanos;
   private boolean isHolding;
@@ -80,7 +81,7 @@ final class OverlapRun implements Client {
 
   /** Takes an overlap, and returns whether the copy was held. */
   boolean overlap(WalkStep.Overlap step) {
-    boolean isMet = stopBefore(step.from());
+    boolean isMet = step.isOfAnotherUser() ? addRival(step.request()) : stopBefore(step.from());
     if (isMet) {
       // A service with one worker waits on a silent connection, and could overlap nothing.
       Optional<RequestSender.Sent> silent =
@@ -108,7 +109,29 @@ final class OverlapRun implements Client {
       sendCopy(request, FlowClient.LONGEST_ANSWER_NANOS);
       stack.sleepUntil(stack.now() + pauseNanos);
     }
-    finish();
+  }
+
+  /**
+   * Takes the flow and a second user up to a request, and returns whether both have got there. The
+   * request of that user then takes the place of the copy.
+   */
+  boolean addRival(Call.Request name) {
+    Optional<FlowRun> rival = stopBefore(name) ? user.rival() : Optional.empty();
+    rival.ifPresent(each ->
+        each.advance(
+            FlowClient.unwatched(stack, recorder.resender()), step -> !step.name().equals(name)));
+    ofRival = rival.filter(FlowRun::hasWorked).flatMap(each -> unsent(each, name));
+    return ofRival.isPresent();
+  }
+
+  /** Returns the next request of a user, if it has this name. */
+  private Optional<TestRequest> unsent(FlowRun of, Call.Request name) {
+    return of.next()
+        .filter(step -> step.name().equals(name))
+        .map(step -> {
+          Exchange request = of.request(stack.now());
+          return new TestRequest(name, step.isRead(), request, request);
+        });
   }
 
   /** Lets the flow end once the copy has its answer. */
@@ -218,16 +241,9 @@ final class OverlapRun implements Client {
    */
   private boolean sendCopy(Call.Request name, long beginNanos) {
     copy =
-        requests().stream()
-            .filter(each -> each.name().equals(name))
-            .findFirst()
-            .or(() ->
-                user.next()
-                    .filter(any -> isNext(name))
-                    .map(step -> {
-                      Exchange unsent = user.request(stack.now());
-                      return new TestRequest(name, step.isRead(), unsent, unsent);
-                    }))
+        ofRival
+            .or(() -> requests().stream().filter(each -> each.name().equals(name)).findFirst())
+            .or(() -> unsent(user, name))
             .map(original ->
                 new RunAnswers.SentCopy(
                     original, run.resend(original.first(), recorder.resender())));

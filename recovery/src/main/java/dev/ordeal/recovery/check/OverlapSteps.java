@@ -40,7 +40,8 @@ final class OverlapSteps {
   /**
    * Where the copy of a request is sent alone: after another request, or else before its original.
    */
-  private record Place(Call.Request request, Optional<Call.Request> after) {
+  private record Place(
+      Call.Request request, Optional<Call.Request> after, boolean isOfAnotherUser) {
     String words() {
       return after.map(name -> "after " + name.words()).orElse("before " + request.words());
     }
@@ -174,7 +175,7 @@ final class OverlapSteps {
         .filter(call -> call.pair().equals(step.call().pair()))
         .skip(step.call().number() - 1L)
         .findFirst()
-        .map(call -> new Overlap(call, step.until(), step.isLate()))
+        .map(call -> new Overlap(call, step.until(), step.isLate(), step.isOfAnotherUser()))
         .orElse(step);
   }
 
@@ -207,10 +208,12 @@ final class OverlapSteps {
             Optional.empty(),
             "An order of the overlapping requests explains their answers.");
     if (rule(first, varying).isAsWithoutCopy()
-        && !hasOneTimeToken(step.request(), first.answers())) {
+        && (step.isOfAnotherUser() || !hasOneTimeToken(step.request(), first.answers()))) {
       return sound;
     }
-    if (!step.isLate() && hasOneTimeToken(step.request(), order(places.get(1)).runs().get(0))) {
+    if (!step.isLate()
+        && !step.isOfAnotherUser()
+        && hasOneTimeToken(step.request(), order(places.get(1)).runs().get(0))) {
       return without(
           OverlapFate.ONE_TIME_TOKEN,
           step.request().words() + " has a token that is valid only once.");
@@ -266,7 +269,7 @@ final class OverlapSteps {
         .subList(
             all.indexOf(Optional.of(step.from())) - 1, all.indexOf(Optional.of(step.until())) + 1)
         .stream()
-        .map(after -> new Place(step.request(), after))
+        .map(after -> new Place(step.request(), after, step.isOfAnotherUser()))
         .toList();
   }
 
@@ -285,7 +288,10 @@ final class OverlapSteps {
 
   private RunAnswers alone(Place place, Optional<Call> held, long pauseNanos) {
     OverlapRun run = begin(held);
-    run.alone(place.request(), place.after(), pauseNanos);
+    if (!place.isOfAnotherUser() || run.addRival(place.request())) {
+      run.alone(place.request(), place.after(), pauseNanos);
+    }
+    run.finish();
     RunAnswers answers = run.answers(usual);
     awaitPass(answers, OverlapFate.LEFT_DATA);
     return answers;

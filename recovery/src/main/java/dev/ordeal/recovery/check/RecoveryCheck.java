@@ -61,7 +61,9 @@ final class RecoveryCheck {
   private Optional<CallSteps> calls = Optional.empty();
 
   /** Present from the beginning of an interrupted start until the tests have passed. */
-  private Optional<FirstStart> firstStart = Optional.empty();
+  private Optional<DisturbedStart> firstStart = Optional.empty();
+
+  private Optional<FirstUse> firstUse = Optional.empty();
 
   /** When the tests first passed. An interrupted start counts as a fault until then. */
   private long readyNanos;
@@ -98,7 +100,8 @@ final class RecoveryCheck {
             : settings.get(CommandWorkload.TRAFFIC);
     flows = new FlowSource(copy, mode, runs, items.isPresent(), coordinator.lessons());
     source = new TrafficSource(copy, flows, runs, coordinator);
-    traffic = new FaultTraffic(copy, source, evidence, items);
+    traffic =
+        new FaultTraffic(copy, source, evidence, items, settings.get(CommandWorkload.DOUBLES));
     moments = new FaultMoments(copy, suite, mode, evidence, traffic, runs, coordinator);
     egress = new EgressCheck(copy);
     coordinator.began(copy, this::endEarly);
@@ -132,13 +135,18 @@ final class RecoveryCheck {
   }
 
   void interruptStart(WalkStep.InterruptStart step, Consumer<String> killed) {
-    Duration limit =
-        Collections.max(
-            List.of(settings.get(CommandWorkload.SETUP_LIMIT), copy.target().startLimit()));
-    FirstStart first = new FirstStart(copy, step, limit, coordinator, evidence);
+    start(new FirstStart(copy, step, startLimit(), coordinator, evidence, killed));
+  }
+
+  private Duration startLimit() {
+    return Collections.max(
+        List.of(settings.get(CommandWorkload.SETUP_LIMIT), copy.target().startLimit()));
+  }
+
+  private void start(DisturbedStart first) {
     firstStart = Optional.of(first);
     first
-        .startServices(killed)
+        .startServices()
         .or(() -> first.resultAfter(awaitFirstPasses()))
         .ifPresentOrElse(result -> record(judge(result)), this::started);
   }
@@ -238,6 +246,11 @@ final class RecoveryCheck {
             judge(RecoveryResult.of(Outcome.RECOVERED, "The calls of its start are known.")),
             patience);
       }
+      case WalkStep.BreakCall broken when broken.startsStack() -> {
+        firstUse =
+            Optional.of(new FirstUse(copy, broken, startLimit(), coordinator, evidence, runs));
+        start(firstUse.get());
+      }
       case WalkStep.BreakCall broken -> {
         items.filter(any -> brokenCall().isEmpty()).ifPresent(ItemClients::forget);
         calls
@@ -322,7 +335,7 @@ final class RecoveryCheck {
   }
 
   int brokenCalls() {
-    return calls.map(CallSteps::hits).orElse(0);
+    return calls.map(CallSteps::hits).or(() -> firstUse.map(FirstUse::hits)).orElse(0);
   }
 
   void discarded(DiscardedFiles files) {
@@ -352,6 +365,9 @@ final class RecoveryCheck {
         : !step.equals(WalkStep.WatchSuite.USUAL)) {
       // A control must bear the same traffic as the copies that get faults.
       source.beginUntapped();
+      if (step.items() > 0) {
+        traffic.keepReceipts(List.of());
+      }
       if (!isBrief) {
         traffic.surge();
       }
@@ -368,6 +384,8 @@ final class RecoveryCheck {
     RecoveryResult result = follow(rule, Urgency.USUAL);
     if (rule.haveTestsKeptFailing()) {
       source.blameIfTestsPassWithout(BACKLOG);
+    } else if (step.items() > 0 && result.outcome().isPass()) {
+      traffic.readBack(result, limit(), coordinator::tell);
     }
     source.harm().filter(any -> !result.outcome().isPass()).ifPresent(evidence::trafficHarmed);
     return judge(result);
@@ -402,7 +420,7 @@ final class RecoveryCheck {
                       ? patience.of(limit(), runs.baseline())
                       : limit()));
     }
-    traffic.examine(result, endedNanos, limit());
+    traffic.examine(result, endedNanos, limit(), coordinator::tell);
     return judge(result);
   }
 
@@ -487,12 +505,22 @@ final class RecoveryCheck {
   private RecoveryResult follow(Rule rule, Urgency ofFirstRun, FlowWatch watch) {
     boolean isSuspected = coordinator.equals(Coordinator.NONE);
     boolean isExplained = isSuspected;
+    boolean hasSoughtDoubles = false;
     for (Urgency urgency = ofFirstRun; ; ) {
       Observation run = observe(urgency);
+      if (rule instanceof RecoveryRule recovery) {
+        recovery.setFlowsFail(watch.haveAlwaysFailed());
+      }
       Rule.Next next = rule.after(run);
       evidence.observed(rule, run, next);
       urgency = Urgency.USUAL;
       if (rule instanceof RecoveryRule recovery) {
+        if (!hasSoughtDoubles && recovery.hasFailedLong()) {
+          hasSoughtDoubles = true;
+          if (traffic.findsDoubles()) {
+            return recovery.giveUp();
+          }
+        }
         isSuspected = isSuspected || tellSuspicion(recovery);
         isExplained = isExplained || tellLikelyFailure(recovery);
         recovery.stuckService().map(CopyEvent.FoundStuck::new).ifPresent(coordinator::tell);

@@ -24,6 +24,7 @@ import dev.ordeal.recovery.Warnings;
 import dev.ordeal.recovery.overlaps.Harm;
 import dev.ordeal.recovery.overlaps.OverlapFinding;
 import dev.ordeal.recovery.traffic.CopyTraffic;
+import dev.ordeal.recovery.traffic.WriteCount;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.runner.cells.DiscardedFiles;
 import dev.ordeal.runner.cells.RecoveryResult;
@@ -63,8 +64,8 @@ final class RecoveryEvidence {
   /** A line that is logged later than this after an action may come from a timer. */
   private static final long TRACES_NANOS = 10_000_000_000L;
 
-  /** A start that has failed after its kill, with the last error that Ordeal saw. */
-  record FailedStart(WalkStep.InterruptStart step, long killedNanos, String problem) {}
+  /** A start that has failed after a fault of a service, with the last error that Ordeal saw. */
+  record FailedStart(String service, String fault, long faultNanos, String problem) {}
 
   /** What one check has seen. */
   private final class Seen {
@@ -79,6 +80,7 @@ final class RecoveryEvidence {
     Optional<BrokenCall> call = Optional.empty();
     Optional<Observation> action = Optional.empty();
     Optional<ItemLedger.Count> items = Optional.empty();
+    Optional<WriteCount> writes = Optional.empty();
     Optional<CopyTraffic.Seen> requests = Optional.empty();
     Optional<RecoveryResult> trafficHarm = Optional.empty();
     Optional<FailedStart> failedStart = Optional.empty();
@@ -259,6 +261,10 @@ final class RecoveryEvidence {
     seen.items = Optional.of(items);
   }
 
+  void add(WriteCount writes) {
+    seen.writes = Optional.of(writes);
+  }
+
   void add(CopyTraffic.Seen requests) {
     seen.requests = Optional.of(requests);
   }
@@ -356,6 +362,7 @@ final class RecoveryEvidence {
             seen.call,
             seen.action.map(this::examine),
             seen.items,
+            seen.writes,
             seen.trafficHarm,
             seen.lostReads,
             seen.stops,
@@ -444,6 +451,10 @@ final class RecoveryEvidence {
                   >= LASTING_NANOS));
     }
     cluster.map(Pods.Observations::caveats).ifPresent(caveats::addAll);
+    seen.writes
+        .filter(any -> result.outcome().isPass())
+        .flatMap(WriteCount::caveat)
+        .ifPresent(caveats::add);
     if (seen.requests.filter(CopyTraffic.Seen::isAnyStale).isPresent()) {
       caveats.add(
           "A repeated request kept failing after the tests had passed again, perhaps because its login or its data was gone. It is not counted from then on.");
@@ -469,7 +480,7 @@ final class RecoveryEvidence {
 
   private long faultNanos() {
     return seen.failedStart
-        .map(FailedStart::killedNanos)
+        .map(FailedStart::faultNanos)
         .orElse(copy.faults().firstChangeSince(Math.max(1, soundNanos)));
   }
 
@@ -543,13 +554,17 @@ final class RecoveryEvidence {
             copy.target(), steps, faultNanos(), logs(), seen.discarded, seen.call, result);
     if (seen.failedStart.isPresent()) {
       FailedStart start = seen.failedStart.get();
-      return run.ofFirstStart(start.step(), start.problem(), seen.healthy, copy.now());
+      return run.ofFirstStart(
+          start.service(), start.fault(), start.problem(), seen.healthy, copy.now());
     }
     return switch (result.outcome()) {
       case LOST, DOUBLED ->
-          result.wrongItems() > 0
-              ? run.ofItems(seen.items.orElseThrow())
-              : run.ofMissedEffect(copy.now());
+          seen.items
+              .filter(items -> !items.wrong().isEmpty())
+              .map(run::ofItems)
+              .or(() ->
+                  seen.writes.map(writes -> run.ofWrites(writes, copy.faults().changedAtNanos())))
+              .orElseGet(() -> run.ofMissedEffect(copy.now()));
       case DOWNTIME -> run.ofStops(seen.stops);
       default ->
           run.ofRecovery(

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Runs the set-up and the tests of one stack, and learns its {@link Baseline} from them. */
 final class TestRuns {
@@ -45,6 +46,7 @@ final class TestRuns {
   private Optional<SuiteRunner> setup;
 
   private Optional<Baseline> baseline = Optional.empty();
+  private Optional<Supplier<Optional<String>>> replacement = Optional.empty();
   private long lastRunNanos;
   private long firstPassNanos = Long.MAX_VALUE;
   private BooleanSupplier isTrafficWriting = () -> false;
@@ -131,7 +133,18 @@ final class TestRuns {
     return runsAlone;
   }
 
+  /** Has something else judge the copy from now on. It blocks, and returns its error. */
+  void replaceTests(Supplier<Optional<String>> judge) {
+    replacement = Optional.of(judge);
+  }
+
   private Observation runAlone(SuiteRunner runner, Urgency urgency, Runnable beginning) {
+    if (replacement.isPresent()) {
+      long beganNanos = copy.now();
+      beginning.run();
+      Optional<String> error = replacement.get().get();
+      return new Observation(beganNanos, copy.now(), 0, error, error.orElse(""), List.of());
+    }
     Consumer<Runnable> gate =
         go -> {
           runsAlone = true;

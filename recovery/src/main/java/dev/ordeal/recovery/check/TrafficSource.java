@@ -157,7 +157,11 @@ final class TrafficSource {
     Observation run = runs.run();
     if (!run.isGood()) {
       failedBeside(run);
-    } else if (sending().isPresent()) {
+      harm =
+          harm.filter(why ->
+              why.otherCause() != OtherCause.TRAFFIC || sending().isEmpty() || !flows.takeOver());
+    }
+    if (harm.isEmpty() && sending().isPresent()) {
       CopyTraffic made = traffic.orElseThrow();
       tell(made.confirm() ? made.note() : UNREPEATABLE);
     }
@@ -210,7 +214,7 @@ final class TrafficSource {
    */
   List<String> findLostReads(Duration limit) {
     Optional<CopyTraffic> old = traffic;
-    if (old.isEmpty() || old.get().readAgain().lost().isEmpty()) {
+    if (old.isEmpty() || flows.haveSpoiledTests() || old.get().readAgain().lost().isEmpty()) {
       return List.of();
     }
     long age = Math.max(copy.now() - recordedNanos, Math.min(limit.toNanos(), RETURN_NANOS));

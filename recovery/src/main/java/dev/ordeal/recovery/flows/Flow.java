@@ -82,9 +82,7 @@ public final class Flow {
   /** Returns what it shows of each of its requests in every run, as {@code Answer.pairs}. */
   public Map<Call.Request, Set<String>> constants() {
     return steps.stream()
-        .collect(
-            Collectors.toMap(
-                each -> each.recorded().first().request(), each -> each.expected().pairs()));
+        .collect(Collectors.toMap(Step::requestOfRun, each -> each.expected().pairs()));
   }
 
   /** Names its last requests. */

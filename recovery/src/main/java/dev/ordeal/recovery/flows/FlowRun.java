@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** One user's way through a flow. It sends nothing by itself, and is not thread-safe. */
 public final class FlowRun {
@@ -143,6 +144,32 @@ public final class FlowRun {
       }
       client.pause(POLL_NANOS * Math.min(10, tries.size()));
     }
+  }
+
+  /** Takes steps while the next one passes a test, and all so far have worked. */
+  public void advance(Client client, Predicate<Step> mayTake) {
+    while (hasWorked() && next().filter(mayTake).isPresent()) {
+      take(client);
+    }
+  }
+
+  /**
+   * Begins a second user who will send the next step too, for the same record. It has the values of
+   * this one, except for those of its own steps.
+   */
+  public Optional<FlowRun> rival() {
+    return next()
+        .flatMap(write -> Rival.of(flow, write))
+        .map(own -> {
+          Map<Variable, String> shared = new HashMap<>(values);
+          own.steps()
+              .forEach(step -> shared.keySet().removeIf(each -> each.step() == step.number()));
+          return users.resume(own, shared);
+        });
+  }
+
+  public Flow flow() {
+    return flow;
   }
 
   /** Takes the remaining steps, and returns the one at which it has stopped for a worse answer. */

@@ -25,6 +25,9 @@ public final class FlowTrials {
   /** After this long, no further name is tried, and no further flow shares its beginning. */
   private static final long BUDGET_NANOS = 60 * SECOND;
 
+  /** After this long, no further write is tried for reading it back. */
+  private static final long READ_BACK_NANOS = 15 * SECOND;
+
   /** A suite of up to this many requests is one flow, which then lacks nothing. */
   private static final int SHORT_SUITE = 20;
 
@@ -62,7 +65,7 @@ public final class FlowTrials {
   /** Returns only the reads that keep their answers with the recorded values. */
   public Flows reads() {
     script.steps().forEach(step -> leftOut.put(step.number(), "Ordeal may send only reads"));
-    return flows(new TreeMap<>(), recordedReads());
+    return flows(new TreeMap<>(), recordedReads(), List.of());
   }
 
   /**
@@ -83,10 +86,47 @@ public final class FlowTrials {
             .ifPresent(flow -> kept.forEach(number -> byStep.put(number, flow)));
       }
     }
-    return flows(byStep, reads);
+    return flows(byStep, reads, readBacks(byStep));
   }
 
-  private Flows flows(NavigableMap<Integer, Flow> byStep, List<Flow> reads) {
+  /**
+   * Measures one write of each name for each list of reads: one that waits, or else the shortest.
+   */
+  private List<ReadBack> readBacks(NavigableMap<Integer, Flow> byStep) {
+    Set<List<String>> kinds = new HashSet<>();
+    long endNanos = client.now() + READ_BACK_NANOS;
+    List<ReadBack> candidates =
+        byStep.entrySet().stream()
+            .filter(each -> !script.steps().get(each.getKey()).isRead())
+            .flatMap(each ->
+                ReadBack.candidate(
+                    each.getValue()
+                        .without(step ->
+                            (step.isRefused() && !step.isRead())
+                                || clashing.contains(step.number())),
+                    each.getKey())
+                    .stream())
+            .sorted(
+                Comparator.comparing(
+                        (ReadBack each) -> each.reads().stream().noneMatch(Step::waits))
+                    .thenComparingInt(each -> each.flow().steps().size()))
+            .toList();
+    List<ReadBack> kept = new ArrayList<>();
+    for (ReadBack each : candidates) {
+      List<String> kind =
+          Stream.concat(Stream.of(each.write()), each.reads().stream())
+              .map(step -> step.name().name())
+              .distinct()
+              .toList();
+      if (client.now() < endNanos && kinds.add(kind)) {
+        each.measured(users, client).ifPresent(kept::add);
+      }
+    }
+    return List.copyOf(kept);
+  }
+
+  private Flows flows(
+      NavigableMap<Integer, Flow> byStep, List<Flow> reads, List<ReadBack> readBacks) {
     Map<Call.Request, String> reasons = new LinkedHashMap<>(learner.leftOut());
     for (Step step : script.steps()) {
       if (!byStep.containsKey(step.number())) {
@@ -96,7 +136,7 @@ public final class FlowTrials {
                 step.number(), "it needs a value of a request that is not learned"));
       }
     }
-    return new Flows(byStep, Set.copyOf(clashing), reads, reasons);
+    return new Flows(byStep, Set.copyOf(clashing), reads, readBacks, reasons);
   }
 
   /**

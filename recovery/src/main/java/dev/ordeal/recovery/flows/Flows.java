@@ -23,12 +23,14 @@ import java.util.stream.Stream;
  * @param alone the numbers of the steps that only one user at a time may send, and only if it goes
  *     on to the end of its flow
  * @param recordedReads reads with the values of the tests, which only their own copy may know
+ * @param readBacks the writes whose effect a read shows
  * @param leftOut the requests that have no flow, each with the reason
  */
 public record Flows(
     NavigableMap<Integer, Flow> byStep,
     Set<Integer> alone,
     List<Flow> recordedReads,
+    List<ReadBack> readBacks,
     Map<Call.Request, String> leftOut) {
   private Stream<Step> steps() {
     return byStep.entrySet().stream()
@@ -59,9 +61,18 @@ public record Flows(
                         .toList()));
   }
 
+  /** Returns the writes that a second user can send for the same record. */
+  public Set<Call.Request> contested() {
+    return steps()
+        .filter(each -> !each.isRead() && !alone.contains(each.number()))
+        .filter(each -> Rival.of(byStep.get(each.number()), each).isPresent())
+        .map(Step::name)
+        .collect(Collectors.toSet());
+  }
+
   /** Returns the requests that have a flow, named as for a call. */
   public Set<Call.Request> requests() {
-    return steps().map(each -> each.recorded().first().request()).collect(Collectors.toSet());
+    return steps().map(each -> each.requestOfRun()).collect(Collectors.toSet());
   }
 
   /**
@@ -69,7 +80,7 @@ public record Flows(
    */
   public Optional<Flow> showing(Call.Request request) {
     return steps()
-        .filter(each -> each.recorded().first().request().equals(request))
+        .filter(each -> each.requestOfRun().equals(request))
         .findFirst()
         .map(each -> byStep.get(each.number()).upTo(each))
         .filter(flow -> flow.steps().stream().noneMatch(each -> alone.contains(each.number())));
@@ -113,6 +124,21 @@ public record Flows(
             Phrases.number(byStep.size()),
             Phrases.count(byStep.size() + leftOut.size(), "request"),
             Phrases.count(byStep.values().stream().distinct().count(), "flow"));
+  }
+
+  /** Names the kinds of writes whose loss in a fault Ordeal would not notice. */
+  public List<String> unreadWrites() {
+    Set<String> shown =
+        readBacks.stream()
+            .flatMap(ReadBack::shownWrites)
+            .map(each -> each.name().name())
+            .collect(Collectors.toSet());
+    return steps()
+        .filter(each -> !each.isRead() && !each.isRefused())
+        .map(each -> each.name().name())
+        .filter(name -> !shown.contains(name))
+        .distinct()
+        .toList();
   }
 
   /** Names the other requests, in one line for each reason. */

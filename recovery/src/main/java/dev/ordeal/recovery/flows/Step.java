@@ -76,6 +76,11 @@ public final class Step {
     return recorded.name();
   }
 
+  /** Returns its name as for a call, which counts each poll and has no operation. */
+  public Call.Request requestOfRun() {
+    return recorded.first().request();
+  }
+
   public boolean isRead() {
     return recorded.isRead();
   }
@@ -111,7 +116,7 @@ public final class Step {
   }
 
   Stream<Variable> uses() {
-    return Stream.concat(subjects(), request.headers.variables());
+    return Stream.concat(subjects(), credentials());
   }
 
   /** Returns the variables of its address and its body. Those of its headers only name its user. */
@@ -131,5 +136,10 @@ public final class Step {
         .with(
             (request.line.filled(values) + headers + length + "\r\n" + body).getBytes(ISO_8859_1),
             nowNanos);
+  }
+
+  /** Returns the variables of its headers. */
+  Stream<Variable> credentials() {
+    return request.headers.variables();
   }
 }

@@ -41,6 +41,13 @@ public final class Users {
     return new FlowRun(flow.unshared(), this, Optional.empty());
   }
 
+  /** Begins a flow that shares nothing, with the values of an earlier user. */
+  FlowRun resume(Flow flow, Map<Variable, String> values) {
+    FlowRun user = beginAnew(flow);
+    user.values().putAll(values);
+    return user;
+  }
+
   synchronized String invent(Variable variable) {
     return variable.invent(random);
   }

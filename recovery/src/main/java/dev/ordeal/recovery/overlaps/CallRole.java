@@ -34,6 +34,10 @@ final class CallRole {
         .toList();
   }
 
+  static boolean commits(Call call, Call write) {
+    return Kind.of(call.name()) == Kind.COMMIT && call.pair().equals(write.pair());
+  }
+
   static boolean deletes(Call call) {
     return call.name().matches("(?:DELETE|H?DEL|UNLINK|[LSZ]REM)(?: .*)?");
   }

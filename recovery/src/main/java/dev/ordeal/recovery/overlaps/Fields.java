@@ -31,7 +31,7 @@ public final class Fields {
    * Returns the values of a JSON object or array. Those of all items of an array share a path and
    * are sorted, and the path of the array has its length.
    */
-  static Optional<SortedMap<String, List<String>>> ofJson(String body) {
+  public static Optional<SortedMap<String, List<String>>> ofJson(String body) {
     return Answer.jsonOf(body)
         .map(root -> {
           SortedMap<String, List<String>> all = new TreeMap<>();

@@ -35,7 +35,7 @@ public record OverlapFinding(Overlapped seen, Harm harm, List<Order> orders) {
         .ifPresent(words -> lines.add(new Line("unusual", words)));
     lines.add(new Line("flow", seen.flow()));
     lines.addAll(logs);
-    return new Diagnosis(title(), group(), lines, symptom(), List.of(history()));
+    return new Diagnosis(title(), group(), lines, symptom()).with(history());
   }
 
   private WalkStep.Overlap step() {
@@ -46,15 +46,19 @@ public record OverlapFinding(Overlapped seen, Harm harm, List<Order> orders) {
     String copied = step().request().name();
     String until = step().until().name();
     String shows = harm.request().name();
-    String when = step().isTwin() ? "if two arrive at once" : "if it overlaps " + until;
+    String atOnce =
+        step().isOfAnotherUser() ? "if two users send it at once" : "if two arrive at once";
+    String when = step().isTwin() ? atOnce : "if it overlaps " + until;
     return switch (harm.kind()) {
       case SERVER_ERROR ->
           shows.equals(copied)
               ? "%s gets a server error %s".formatted(copied, when)
-              : "%s leads to a server error in %s %s".formatted(copied, shows, when);
+              : shows.equals(until)
+                  ? "%s gets a server error if it overlaps %s".formatted(shows, copied)
+                  : "%s leads to a server error in %s %s".formatted(copied, shows, when);
       case ACCEPTED_TWICE ->
           (shows.equals(copied) && !step().isLate()) || step().isTwin()
-              ? "%s is accepted twice if two arrive at once".formatted(copied)
+              ? "%s is accepted twice %s".formatted(copied, atOnce)
               : "%s and %s are both accepted if they overlap"
                   .formatted(copied, shows.equals(copied) ? until : shows);
       case BACK_FROM_DELETION -> "%s still succeeds after %s has finished".formatted(shows, until);
@@ -90,7 +94,10 @@ public record OverlapFinding(Overlapped seen, Harm harm, List<Order> orders) {
             .formatted(
                 call.dependency(), call.name().isEmpty() ? place : call.name() + ", " + place);
     return step().isTwin()
-        ? "the second ran while the first " + reply
+        ? (step().isOfAnotherUser()
+                ? "one user's ran while another's "
+                : "the second ran while the first ")
+            + reply
         : "%s ran while an earlier %s %s"
             .formatted(step().until().words(), step().request().words(), reply);
   }

@@ -9,13 +9,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The requests of the tests that have a flow, in their order.
  *
  * @param remark says which of them can overlap no other, and why
+ * @param contested the writes that a second user can send for the same record
  */
-public record OverlapMap(List<Entry> entries, Optional<String> remark) {
+public record OverlapMap(
+    List<Entry> entries, Optional<String> remark, Set<Call.Request> contested) {
+  /** Creates one in which no second user can send a request. */
+  public OverlapMap(List<Entry> entries, Optional<String> remark) {
+    this(entries, remark, Set.of());
+  }
+
+  public OverlapMap withContested(Set<Call.Request> writes) {
+    return new OverlapMap(entries, remark, writes);
+  }
+
   /**
    * A request.
    *

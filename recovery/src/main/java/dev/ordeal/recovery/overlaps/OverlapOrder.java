@@ -6,9 +6,11 @@ import dev.ordeal.runner.walk.WalkStep.Overlap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Lists the ways in which the requests of the tests can overlap, the likeliest races first. */
@@ -17,6 +19,8 @@ public final class OverlapOrder {
    * A copy is held over at most this many later writes, and over the last, which is often a logout.
    */
   private static final int MOST_WRITES = 8;
+
+  private static final int MOST_READS = 3;
 
   private enum Rank {
     /** The request checks and then writes, or reads and then fills a cache. */
@@ -37,7 +41,8 @@ public final class OverlapOrder {
   private OverlapOrder() {}
 
   /**
-   * Returns, for each call, the overlap with its own request and with each later write of its flow.
+   * Returns, for each call, the overlap with its own request with that of another user, and with
+   * later requests of its flow.
    */
   public static List<Overlap> of(OverlapMap map) {
     OverlapOrder order = new OverlapOrder();
@@ -48,8 +53,12 @@ public final class OverlapOrder {
           request.sequel().stream().map(all::get).filter(each -> !each.isRead()).toList();
       for (int later = 0; later < writes.size(); later++) {
         if (later <= MOST_WRITES || later == writes.size() - 1) {
-          order.add(request, writes.get(later));
+          order.add(request, writes.get(later), map.contested().contains(request.name()));
         }
+      }
+      if (!request.isRead()) {
+        order.addReads(
+            request, request.sequel().stream().map(all::get).filter(Entry::isRead).toList());
       }
     }
     return order.ranked.stream()
@@ -59,7 +68,7 @@ public final class OverlapOrder {
   }
 
   /** The last read before a write leaves the fewest checks to be made, and so comes first. */
-  private void add(Entry request, Entry until) {
+  private void add(Entry request, Entry until, boolean isContested) {
     List<Call> calls = request.calls();
     List<Call> writes = CallRole.writes(calls);
     List<Call> others = CallRole.writes(until.calls());
@@ -73,11 +82,34 @@ public final class OverlapOrder {
           request.equals(until)
               ? rankOfTwin(call, next, following)
               : rankOfLater(call, next, others);
-      ranked.add(
-          new Ranked(
-              new Overlap(call, until.name(), /* isLate= */ false),
-              rank,
-              places.merge(new Lane(rank, request.name()), 1, Integer::sum)));
+      add(new Overlap(call, until.name(), /* isLate= */ false), rank);
+      if (isContested && request.equals(until) && rank != Rank.REST) {
+        add(
+            new Overlap(call, until.name(), /* isLate= */ false, /* isOfAnotherUser= */ true),
+            rank);
+      }
+    }
+  }
+
+  private void add(Overlap step, Rank rank) {
+    ranked.add(
+        new Ranked(step, rank, places.merge(new Lane(rank, step.request()), 1, Integer::sum)));
+  }
+
+  /** Between two writes that no transaction joins, a read can meet a record that is half made. */
+  private void addReads(Entry request, List<Entry> reads) {
+    List<Call> calls = request.calls();
+    List<Call> writes = CallRole.writes(calls);
+    Set<String> names = new HashSet<>();
+    List<Entry> kinds =
+        reads.stream().filter(each -> names.add(each.name().name())).limit(MOST_READS).toList();
+    for (Call write : writes.subList(0, Math.max(0, writes.size() - 1))) {
+      if (calls.stream()
+          .skip(calls.indexOf(write))
+          .noneMatch(later -> CallRole.commits(later, write))) {
+        kinds.forEach(
+            read -> add(new Overlap(write, read.name(), /* isLate= */ false), Rank.SAME_DATA));
+      }
     }
   }
 

@@ -84,7 +84,8 @@ public record Reading(
    *
    * @param usual what the same write gets in a run that passes; empty for a read
    */
-  static Reading of(Optional<Answer> given, Optional<Answer> usual, Map<String, String> texts) {
+  public static Reading of(
+      Optional<Answer> given, Optional<Answer> usual, Map<String, String> texts) {
     if (given.isEmpty()) {
       return new Reading(Result.SERVER_ERROR, OptionalInt.empty(), "no answer", new TreeMap<>());
     }

@@ -7,6 +7,7 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.recovery.Coordinator;
 import dev.ordeal.recovery.CopyEvent;
 import dev.ordeal.recovery.EgressNotes;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.TrafficMode;
 import dev.ordeal.runner.owntests.CommandWorkload;
@@ -138,6 +139,8 @@ public final class ScenarioRun implements Coordinator {
       decisions.add(decided);
     } else if (event instanceof CopyEvent.Started) {
       started();
+    } else if (event instanceof CopyEvent.Taught taught && taught.lessons().spoilsTests()) {
+      note(Lessons.OF_SPOILED_TESTS);
     } else if (event instanceof CopyEvent.Says says) {
       output.accept(says.words());
     } else if (event instanceof CopyEvent.Working working) {

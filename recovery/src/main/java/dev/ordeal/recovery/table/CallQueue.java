@@ -23,11 +23,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,12 +124,18 @@ final class CallQueue implements QuestionQueue {
   private final List<Question> questions = new ArrayList<>();
   private final Map<String, Integer> crashes = new HashMap<>();
 
+  /** The kinds of calls that are to keep failing for a while. */
+  private final Set<Call> retried = new HashSet<>();
+
   /** The services whose calls after a start are still unknown. */
   private final List<String> unlearned = new ArrayList<>();
 
   private Optional<List<CallMap.Entry>> entries = Optional.empty();
   private Optional<String> obstacle = Optional.empty();
   private boolean hasHiddenCalls;
+
+  /** Whether the present copies have tests that flows have spoiled. */
+  private boolean waitsForTests;
 
   /** The likeliest fault of each write. */
   private List<BreakCall> needed = List.of();
@@ -173,17 +181,43 @@ final class CallQueue implements QuestionQueue {
 
   @Override
   public boolean hasWork(Situation now) {
-    return nextLook().isPresent() || now.jobs().anyMatch(Job.LearnStart.class::isInstance);
+    return nextLook().isPresent()
+        || isLearningStart(now)
+        || forFreshCopies(now).findAny().isPresent();
   }
 
-  /** Where flows spare the tests, a copy that waits for a lost write leaves the rest to another. */
+  private static boolean isLearningStart(Situation now) {
+    return now.jobs().anyMatch(Job.LearnStart.class::isInstance);
+  }
+
+  /** A call needs a fresh stack only if no restart of its caller makes it come again. */
+  @Override
+  public Stream<Job.Trial> forFreshCopies(Situation now) {
+    boolean isBusy =
+        isLearningStart(now)
+            || questions.stream()
+                .anyMatch(each -> startsStack(each) && each.isOpen() && !each.isSuspected());
+    return questions.stream()
+        .filter(each ->
+            !isBusy
+                && startsStack(each)
+                && !each.hasBegun()
+                && looks.admit(each, OVERTIME_OF_HOLDS))
+        .filter(each -> !unlearned.contains(stepOf(each).call().caller()))
+        .limit(1)
+        .map(each -> each.trial(Kind.ALONE));
+  }
+
+  private static boolean startsStack(Question call) {
+    return stepOf(call).startsStack();
+  }
+
+  /** A copy that waits for a lost write leaves the rest to another. */
   @Override
   public boolean wantsCopy(Situation now) {
     return breaker
             .filter(each -> each.state() != Copy.State.ENDING)
-            .filter(each ->
-                !now.sparesRuns()
-                    || each.trial().filter(trial -> trial.question().isSuspected()).isEmpty())
+            .filter(each -> each.trial().filter(trial -> trial.question().isSuspected()).isEmpty())
             .isEmpty()
         && nextLook().isPresent();
   }
@@ -214,7 +248,7 @@ final class CallQueue implements QuestionQueue {
 
   private Job take(Job look, Copy copy) {
     breaker = Optional.of(copy);
-    // The copy runs the tests first, and is offered the job again.
+    // A copy with a batch runs the tests instead, so the start stays unlearned for now.
     if (look instanceof Job.LearnStart start && copy.batch.isEmpty()) {
       unlearned.remove(start.service());
       learnedStarts++;
@@ -224,6 +258,7 @@ final class CallQueue implements QuestionQueue {
 
   @Override
   public void use(Lessons lessons) {
+    waitsForTests = lessons.spoilsTests();
     withFlow = lessons.sparesRuns() ? lessons.flows().requests() : Set.of();
   }
 
@@ -261,7 +296,7 @@ final class CallQueue implements QuestionQueue {
   }
 
   private void learned(CallMap map) {
-    if (entries.isPresent() || !looks.arePlanned()) {
+    if (entries.isPresent() || !looks.arePlanned() || waitsForTests) {
       return;
     }
     entries = Optional.of(map.entries());
@@ -306,11 +341,15 @@ final class CallQueue implements QuestionQueue {
   /** Hears the calls that a service makes only once. */
   private void learnedStart(List<CallMap.Entry> once) {
     List<BreakCall> steps = looks.chooseMore(CallOrder.ofStart(once), questions.size());
+    Predicate<Call> comesAtStart =
+        call ->
+            once.stream().anyMatch(each -> each.call().with(Call.When.AT_FIRST_USE).equals(call));
+    questions.removeIf(each -> !each.hasBegun() && comesAtStart.test(stepOf(each).call()));
     steps.forEach(this::add);
     entries =
         entries.map(all ->
             Stream.concat(
-                    all.stream(),
+                    all.stream().filter(each -> !comesAtStart.test(each.call())),
                     once.stream()
                         .filter(each ->
                             steps.stream().anyMatch(step -> step.call().equals(each.call()))))
@@ -352,6 +391,7 @@ final class CallQueue implements QuestionQueue {
 
   private Stream<Question> waiting() {
     return unblocked()
+        .filter(each -> !startsStack(each))
         .filter(each ->
             looks.admit(each, stepOf(each).way().isLasting() ? OVERTIME_OF_HOLDS : Duration.ZERO));
   }
@@ -371,7 +411,10 @@ final class CallQueue implements QuestionQueue {
     return questions.stream().filter(each -> each.hasBegun() && !each.isSettledAs(Outcome::isPass));
   }
 
-  /** While a look waits for a lost write, calls of the same name would each need a copy to wait. */
+  /**
+   * Returns the questions that can begin. A call is put off while another of its name waits for a
+   * lost write, since it would occupy a further copy with the same wait.
+   */
   private Stream<Question> unblocked() {
     Set<String> blocked = blockedPairs();
     Set<Call> waitedFor =
@@ -394,7 +437,7 @@ final class CallQueue implements QuestionQueue {
   private Optional<Job> nextLook() {
     if (entries.isEmpty()) {
       return Optional.<Job>of(new Job.LearnCalls())
-          .filter(any -> looks.arePlanned() && looks.goOn());
+          .filter(any -> looks.arePlanned() && looks.goOn() && !waitsForTests);
     }
     Optional<Question> next =
         waiting()
@@ -402,6 +445,7 @@ final class CallQueue implements QuestionQueue {
                 Comparator.comparing((Question each) ->
                         crashes.getOrDefault(each.fault().target(), 0) >= CRASHES_IN_A_ROW)
                     .thenComparing(each -> !isNeeded(each))
+                    .thenComparing(each -> stepOf(each).way() != CallFault.KEEP_FAILING)
                     .thenComparing(each -> stepOf(each).way().isLasting())
                     .thenComparing(each -> isQuick(each) == prefersRestarts())
                     .thenComparing(each -> !hasFlow(each))
@@ -457,7 +501,7 @@ final class CallQueue implements QuestionQueue {
 
   /** Hears that a copy could not learn the calls. */
   private void failedToLearn(RecoveryResult why) {
-    if (entries.isEmpty() && looks.arePlanned()) {
+    if (entries.isEmpty() && looks.arePlanned() && !waitsForTests) {
       entries = Optional.of(List.of());
       hasHiddenCalls = true;
       String words = "no call is broken. " + why.words();
@@ -470,6 +514,7 @@ final class CallQueue implements QuestionQueue {
   /** Forgets a failure to learn the calls, so that a copy tries again. */
   @Override
   public Optional<String> beginAgain() {
+    waitsForTests = false;
     Optional<String> outdated = looks.beginAgain();
     if (outdated.isPresent()) {
       entries = Optional.empty();
@@ -488,10 +533,19 @@ final class CallQueue implements QuestionQueue {
     } else if (trial.kind() == Kind.SHARED
         && report.isPass()
         && report.finding().isEmpty()
-        && report.result().details().brokenCalls() == 1
-        && stepOf(trial.question()).resends() > 0
         && looks.goOn()) {
-      add(CallOrder.inRuns(stepOf(trial.question())));
+      BreakCall step = stepOf(trial.question());
+      if (report.result().details().brokenCalls() == 1 && step.resends() > 0) {
+        add(CallOrder.inRuns(step));
+      }
+      // The caller has hidden the fault, perhaps with one retry.
+      if (step.way() == CallFault.DROP_CALL
+          && !step.restartsCaller()
+          && report.result().passedInFault()
+          && looks.hasRoom(questions.size())
+          && retried.add(step.call().kind())) {
+        add(CallOrder.lasting(step));
+      }
     }
   }
 
@@ -522,9 +576,7 @@ final class CallQueue implements QuestionQueue {
                     entry.position(),
                     entry.call().caller(),
                     entry.call().dependency(),
-                    entry.call().when() == Call.When.AFTER_START
-                        ? entry.call().words()
-                        : entry.call().name(),
+                    entry.call().isMadeOnce() ? entry.call().words() : entry.call().name(),
                     List.of())
                 .with(byCall.getOrDefault(entry.call(), List.of())))
         .toList();

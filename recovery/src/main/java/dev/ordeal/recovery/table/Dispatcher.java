@@ -104,7 +104,7 @@ final class Dispatcher {
   }
 
   boolean isSeveral() {
-    return capacity > 1;
+    return situation().isSeveral();
   }
 
   /** Returns whether two copies have existed at once, so that one may have disturbed the other. */
@@ -208,7 +208,7 @@ final class Dispatcher {
   }
 
   boolean isControl(Copy copy) {
-    return controlCopy.equals(Optional.of(copy));
+    return situation().isControl(copy);
   }
 
   /** Hears that a copy beside others does not start, and makes do with those. */
@@ -298,7 +298,9 @@ final class Dispatcher {
         .min(Comparator.comparing(Offer::rank))
         .filter(best -> best.rank().compareTo(Rank.REPEAT) <= 0 || !needsRoom(copy, urgent))
         .map(best -> best.job().get())
-        // A copy that would end, if only to make room, takes the check that every verdict needs.
+        // Every verdict needs the check that the tests can fail. That check ends its copy, so a
+        // copy
+        // that has no other job, or must make room, takes it.
         .or(() -> Optional.of(new Job.StopAll()).filter(any -> awaitsStopAll()));
   }
 

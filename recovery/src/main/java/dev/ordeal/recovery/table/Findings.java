@@ -50,9 +50,14 @@ final class Findings {
                 .filter(other -> other.isOpen() || other.isConfirmed())
                 .mapToInt(Question::suspectedTrials)
                 .sum();
-    // One trial of an overlap has already shown its harm twice.
+    // One trial of an overlap has already shown its harm twice, and no wait can undo doubled work.
     Optional<Diagnosis> likely =
-        question.likelyDiagnosis().filter(any -> failures >= 2 || question.fault().repeatsItself());
+        question
+            .likelyDiagnosis()
+            .filter(found ->
+                failures >= 2
+                    || question.fault().repeatsItself()
+                    || found.symptom() == Diagnosis.Symptom.DOUBLED_WORK);
     if (likely.isPresent() && shown.add(likely.get().group())) {
       named.add(question);
       question.markShown();

@@ -35,7 +35,7 @@ public sealed interface Job {
 
     /** Returns whether it needs a copy that has not started yet. */
     public boolean startsItsCopy() {
-      return steps.get(0) instanceof WalkStep.InterruptStart;
+      return steps.get(0).startsStack();
     }
 
     /** Returns whether it is the repeat of a cell whose fault must meet no run of the tests. */

@@ -39,7 +39,11 @@ final class OverlapQueue implements QuestionQueue {
     @Override
     public String name() {
       return "overlap of %s with %s"
-          .formatted(target(), step.isTwin() ? "its copy" : step.until().words());
+          .formatted(
+              target(),
+              step.isTwin()
+                  ? (step.isOfAnotherUser() ? "that of another user" : "its copy")
+                  : step.until().words());
     }
 
     @Override

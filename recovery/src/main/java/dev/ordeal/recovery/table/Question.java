@@ -289,7 +289,10 @@ public final class Question {
       return Optional.of(Kind.UNDISTURBED)
           .filter(kind -> !reports.containsKey(Kind.ALONE) && !hasBegun(kind));
     }
-    Kind waiting = hasBegun(Kind.ALONE) && !hasFirstLook() ? Kind.ALONE : Kind.SHARED;
+    Kind waiting =
+        hasBegun(Kind.ALONE) && !(hasFirstLook() && hasBegun(Kind.SHARED))
+            ? Kind.ALONE
+            : Kind.SHARED;
     return Optional.of(waiting == Kind.SHARED ? Kind.ALONE : Kind.RESTARTS)
         .filter(kind ->
             suspected.contains(waiting) && !reports.containsKey(waiting) && !hasBegun(kind));
@@ -363,7 +366,8 @@ public final class Question {
   }
 
   private Next repeated(Report proof) {
-    Kind second = proof.outcome() == Outcome.BROKEN ? Kind.RESTARTS : Kind.AGAIN;
+    Kind second =
+        proof.outcome() == Outcome.BROKEN || hasBegun(Kind.RESTARTS) ? Kind.RESTARTS : Kind.AGAIN;
     return report(second)
         .<Next>map(
             again -> again.isPass() || again.isInVain() ? new Doubt(proof) : new Believe(proof))

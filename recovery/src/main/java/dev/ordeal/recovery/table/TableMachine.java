@@ -9,6 +9,7 @@ import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
 import dev.ordeal.runner.cells.RecoveryResult.Outcome;
+import dev.ordeal.runner.cells.TrafficMode;
 import dev.ordeal.runner.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public final class TableMachine {
 
   /** Takes an event and its time, and returns the commands that follow from it. */
   public List<Command> on(Event event, long nanos) {
-    if (plan.timeLimit().isEmpty()) {
+    if (plan.timeLimit().isEmpty() || doFlowsJudge()) {
       List<Job> running = dispatcher().situation().jobs().toList();
       queues.forEach(kind -> kind.spend(nanos - now, running));
     }
@@ -203,7 +204,7 @@ public final class TableMachine {
       lessons = Optional.of(taught.lessons());
       dispatcher().use(taught.lessons());
       queues.forEach(kind -> kind.use(taught.lessons()));
-      results.taught(taught.lessons().flows());
+      results.taught(taught.lessons());
     } else if (news instanceof CopyEvent.Sends sends) {
       results.sends(sends.traffic());
     } else if (news instanceof CopyEvent.Says says
@@ -214,6 +215,14 @@ public final class TableMachine {
       copy.job().ifPresent(job -> queues.forEach(kind -> kind.hear(job, news)));
     }
     return false;
+  }
+
+  /**
+   * Returns whether the flows spoil the tests. The search then has two parts: first the overlaps
+   * and a few cells with writes, and then all cells and calls with the tests and only reads.
+   */
+  private boolean doFlowsJudge() {
+    return lessons.filter(Lessons::spoilsTests).isPresent();
   }
 
   /** Hands out jobs, launches and ends copies, and begins again or finishes once none is left. */
@@ -252,8 +261,8 @@ public final class TableMachine {
   }
 
   /**
-   * Where flows spare the tests, only one copy at a time bears their load. So the first is measured
-   * without it.
+   * Returns whether a copy must stay idle until the machine has been measured. Slow tests run on
+   * only one copy at a time, so their load must not count as that of each copy.
    */
   private boolean awaitsMeasurement(Copy copy) {
     return present.isMeasuring
@@ -318,13 +327,19 @@ public final class TableMachine {
       give(new Command.Finish());
       return;
     }
-    lessons = lessons.filter(any -> unfit.isEmpty());
     setup = remedy.get().setup();
-    // Tests that pass while their stack is down may have reached another copy all along.
-    planner.beginAgain(
-        /* keepsPasses= */ unfit
-            .filter(why -> why.result().outcome() == Outcome.CANNOT_FAIL)
-            .isEmpty());
+    if (doFlowsJudge()) {
+      planner.turnToTests();
+      results.turnToTests();
+    }
+    if (unfit.isPresent() || !doFlowsJudge()) {
+      // Tests that pass while their stack is down may have reached another copy all along.
+      planner.beginAgain(
+          /* keepsPasses= */ unfit
+              .filter(why -> why.result().outcome() == Outcome.CANNOT_FAIL)
+              .isEmpty());
+    }
+    lessons = lessons.filter(each -> unfit.isEmpty() && !each.spoilsTests());
     queues.forEach(kind -> kind.beginAgain().ifPresent(results::withdraw));
     results.plan(setup.stack());
     Optional<String> proof = remedy.get().proof();
@@ -339,7 +354,9 @@ public final class TableMachine {
   /** Returns how the table begins again, if it has not ended by itself and a change may help. */
   private Optional<Remedies.Remedy> remedy() {
     Optional<Remedies.Remedy> same = Optional.of(new Remedies.Remedy(setup, Optional.empty()));
-    if (present.unfit.isEmpty()) {
+    if (doFlowsJudge()) {
+      return Optional.of(new Remedies.Remedy(setup.with(TrafficMode.READS), Optional.empty()));
+    } else if (present.unfit.isEmpty()) {
       return same.filter(any -> present.hasGivenData);
     }
     Unfit why = present.unfit.get();
@@ -365,7 +382,9 @@ public final class TableMachine {
       firstStartNanos = Math.max(firstStartNanos, now - copy.sinceNanos);
       planner.controls().started(own);
       results.started(own, setup);
-      if (present.proof.isEmpty()) {
+      if (doFlowsJudge()) {
+        measure(); // The tests would fail on the data of this copy.
+      } else if (present.proof.isEmpty()) {
         data.started(setup, own, copy.readyNanos, lessons.filter(Lessons::sparesRuns).isPresent());
         measure();
       }

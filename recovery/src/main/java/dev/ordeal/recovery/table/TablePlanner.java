@@ -86,7 +86,7 @@ final class TablePlanner {
     all()
         .filter(each -> !each.isConfirmed() && !(keepsPasses && each.isSettledAs(Outcome::isPass)))
         .forEach(Question::forget);
-    questions.removeIf(each -> each.hasFirstLook() && !each.hasBegun());
+    dropForgottenLooks();
   }
 
   /**
@@ -103,13 +103,26 @@ final class TablePlanner {
             .filter(any -> hasFailed);
     suspicion.ifPresent(any -> failedBatches.add(all));
     all.forEach(each -> each.retryWithin(all.size() / SMALLER_BATCH, suspicion));
-    questions.removeIf(each -> each.hasFirstLook() && !each.hasBegun());
+    dropForgottenLooks();
   }
 
   /** Has the questions of a batch tried again, since the tests could not judge it. */
   void tryAgain(List<Report> batch) {
     batch.stream().map(Batch::questionOf).forEach(Question::forget);
+    dropForgottenLooks();
+  }
+
+  /** The queue of such a question offers it again. */
+  private void dropForgottenLooks() {
     questions.removeIf(each -> each.hasFirstLook() && !each.hasBegun());
+  }
+
+  /** Forgets the cells that only flows have passed, and their controls. */
+  void turnToTests() {
+    controls = new Controls();
+    all()
+        .filter(each -> !each.hasFirstLook() && each.isSettledAs(Outcome::isPass))
+        .forEach(Question::forget);
   }
 
   /** Begins no further cell. Those that have begun still get all their trials. */
@@ -273,7 +286,9 @@ final class TablePlanner {
                 case SHARED, ALONE, AGAIN -> ": repeating it on a fresh stack";
                 case RESTARTS ->
                     ": repeating it on a fresh stack"
-                        + (trial.startsItsCopy() ? "" : ", to find the stuck service");
+                        + (trial.startsItsCopy() || question.likelyDiagnosis().isPresent()
+                            ? ""
+                            : ", to find the stuck service");
                 case AFTER_EARLIER ->
                     ": it passed by itself, so it is now repeated after the faults that came before it";
                 case UNDISTURBED ->

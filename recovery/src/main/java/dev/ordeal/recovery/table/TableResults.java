@@ -6,6 +6,7 @@ import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.EgressNotes;
 import dev.ordeal.recovery.TrafficNote;
 import dev.ordeal.recovery.flows.Flows;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.report.search.CallRow;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.OverlapRow;
@@ -15,6 +16,7 @@ import dev.ordeal.runner.cells.RecoveryResult.OtherCause;
 import dev.ordeal.runner.cells.RecoveryResult.Outcome;
 import dev.ordeal.runner.cells.RecoveryTrials;
 import dev.ordeal.runner.cells.RecoveryTrials.Cell;
+import dev.ordeal.runner.cells.ServiceFault;
 import dev.ordeal.runner.cells.TrafficMode;
 import dev.ordeal.runner.walk.WalkStep;
 import java.time.Duration;
@@ -48,6 +50,7 @@ public final class TableResults {
 
   private final Set<String> trafficNotes = new HashSet<>();
   private Optional<Flows> flows = Optional.empty();
+  private boolean doFlowsJudge;
   private Duration guessOfLook = Duration.ZERO;
   private Optional<TrafficNote> saidTraffic = Optional.empty();
   private RecoveryTrials trials = new RecoveryTrials(List.of(), List.of(), List.of());
@@ -88,7 +91,12 @@ public final class TableResults {
 
   private void plan(RecoveryTrials table, List<Cell> order) {
     trials = table;
-    planner.plan(table, order);
+    planner.plan(
+        table,
+        order.stream()
+            .filter(cell ->
+                !doFlowsJudge || cell.fault() == ServiceFault.KILL || cell.fault().isOfOneReplica())
+            .toList());
     tally = new RecoveryTally(table, /* isReal= */ true);
     settled().filter(this::counts).forEach(this::count);
   }
@@ -139,15 +147,39 @@ public final class TableResults {
   }
 
   /** Says how many requests have flows. Only the page lists the others. */
-  void taught(Flows learned) {
+  void taught(Lessons lessons) {
+    // The flows that write say more than the reads that follow them.
+    if (notes.contains(Lessons.OF_SPOILED_TESTS)) {
+      return;
+    }
     flows.map(Flows::words).ifPresent(notes::remove);
-    flows = Optional.of(learned);
-    note(learned.words());
+    flows = Optional.of(lessons.flows());
+    note(lessons.flows().words());
+    doFlowsJudge = lessons.spoilsTests();
+    if (doFlowsJudge) {
+      note(Lessons.OF_SPOILED_TESTS);
+    }
+  }
+
+  void turnToTests() {
+    doFlowsJudge = false;
+    output.accept(
+        new Command.Say(
+            "the tests now judge the cells and the calls, on fresh copies that get only reads"));
   }
 
   /** Returns those of its notes that are too long for the screen. */
   public List<String> notesOfPage() {
-    return flows.map(Flows::reasons).orElse(List.of());
+    return flows.stream()
+        .flatMap(each ->
+            Stream.concat(
+                each.reasons().stream(),
+                Stream.of(each.unreadWrites())
+                    .filter(names -> !names.isEmpty())
+                    .map(names ->
+                        "not read back, so that no cell shows whether they can be lost: "
+                            + String.join(", ", names))))
+        .toList();
   }
 
   public boolean hasRequests() {
@@ -180,9 +212,13 @@ public final class TableResults {
         .forEach(each -> count(each).map(Command.Fill::new).ifPresent(output));
   }
 
-  /** A first start has a trial for each moment, and is not called ok before the last. */
+  /**
+   * A first start has a trial for each moment, and is not called ok before the last. Flows alone
+   * pass no cell.
+   */
   private boolean counts(Question settled) {
-    return !settled.isSettledAs(Outcome::isPass) || planner.isCellComplete(settled);
+    return !settled.isSettledAs(Outcome::isPass)
+        || (!doFlowsJudge && planner.isCellComplete(settled));
   }
 
   /** Counts the first starts whose further moments the search has not come to. */

@@ -16,6 +16,7 @@ import dev.ordeal.recovery.flows.Users;
 import dev.ordeal.report.search.UserImpact;
 import dev.ordeal.runner.cells.TrafficMode;
 import dev.ordeal.runner.walk.Call;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,9 +51,11 @@ public final class CopyTraffic {
   private final Resender sender;
   private final RunningCopy copy;
   private final TrafficCheck check;
+  private final ConfirmedWrites writes;
   private List<EarlierRead> reads = List.of();
   private Optional<RequestStream> stream = Optional.empty();
   private boolean isStopped;
+  private volatile boolean isReadingBack;
 
   /** Prepares it without sending anything. */
   public CopyTraffic(Flows flows, Users users, Client client, Resender sender, RunningCopy copy) {
@@ -61,6 +65,7 @@ public final class CopyTraffic {
     this.sender = sender;
     this.copy = copy;
     check = new TrafficCheck(users, client, this::send, this::await);
+    writes = new ConfirmedWrites(flows.readBacks(), users, client);
   }
 
   private SentRequest send(Exchange request) {
@@ -86,7 +91,13 @@ public final class CopyTraffic {
             .measure(flows)
             .filter(any -> !isStopped)
             .map(load ->
-                new RequestStream(load, users, this::send, copy.trafficClock(), areTestsRunning));
+                new RequestStream(
+                    load,
+                    users,
+                    writes,
+                    this::send,
+                    copy.trafficClock(),
+                    () -> isReadingBack || areTestsRunning.getAsBoolean()));
     keepReadsThatHold();
     return stream.isPresent();
   }
@@ -127,15 +138,17 @@ public final class CopyTraffic {
   public TrafficNote note() {
     Load load = stream.orElseThrow().load();
     long all = load.steps().map(Step::number).distinct().count();
-    long writes = load.steps().filter(each -> !each.isRead()).map(Step::number).distinct().count();
+    long writing = load.steps().filter(each -> !each.isRead()).map(Step::number).distinct().count();
     return new TrafficNote(
         true,
         Optional.of(
-            writes == 0 || flows.recordedReads().isEmpty() ? TrafficMode.TESTS : TrafficMode.READS),
+            writing == 0 || flows.recordedReads().isEmpty()
+                ? TrafficMode.TESTS
+                : TrafficMode.READS),
         "Ordeal repeats %s of the tests (%s). It sends %s a minute, and %s at once when a fault strikes"
             .formatted(
                 Phrases.count(all, "request"),
-                writes == 0 ? "only reads" : Phrases.count(writes, "write"),
+                writing == 0 ? "only reads" : Phrases.count(writing, "write"),
                 Math.round(60 * load.perSecond()),
                 load.width()));
   }
@@ -203,11 +216,7 @@ public final class CopyTraffic {
     Flow flow =
         flows().stream().filter(each -> each.steps().contains(step)).findFirst().orElseThrow();
     List<FlowRun> all = Stream.generate(() -> users.beginAnew(flow)).limit(count).toList();
-    for (FlowRun user : all) {
-      while (user.hasWorked() && user.next().filter(next -> !next.equals(step)).isPresent()) {
-        user.take(client);
-      }
-    }
+    all.forEach(user -> user.advance(client, next -> !next.equals(step)));
     return all.stream().filter(user -> user.next().equals(Optional.of(step))).toList();
   }
 
@@ -264,6 +273,37 @@ public final class CopyTraffic {
       }
     }
     return now;
+  }
+
+  /**
+   * Has users send writes that will be read back, since these services are about to get a fault.
+   */
+  public void keepReceipts(List<String> services) {
+    writes.begin(services);
+  }
+
+  /** Returns those writes if any has taken effect twice. The stack need not have recovered. */
+  public Optional<WriteCount> findDoubles() {
+    return whilePaused(writes::findDoubles);
+  }
+
+  /**
+   * Reads those writes back, if any was confirmed.
+   *
+   * @param limit how long a write may take to show
+   * @param suspected hears once that some seem to be lost
+   */
+  public Optional<WriteCount> readBack(
+      Duration limit, boolean allowsDoubles, Consumer<WriteCount> suspected) {
+    return whilePaused(() -> writes.count(limit, allowsDoubles, suspected));
+  }
+
+  /** Further users would change the lists and counts that are compared. */
+  private <T> T whilePaused(Supplier<T> reads) {
+    isReadingBack = true;
+    T result = reads.get();
+    isReadingBack = false;
+    return result;
   }
 
   /** Ends the steady traffic. The reads can still be sent. */

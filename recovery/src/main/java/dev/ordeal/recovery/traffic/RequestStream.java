@@ -5,6 +5,7 @@ import dev.ordeal.recovery.TrafficClock;
 import dev.ordeal.recovery.calls.Answer;
 import dev.ordeal.recovery.calls.Exchange;
 import dev.ordeal.recovery.flows.Fit;
+import dev.ordeal.recovery.flows.Flow;
 import dev.ordeal.recovery.flows.FlowRun;
 import dev.ordeal.recovery.flows.Step;
 import dev.ordeal.recovery.flows.Users;
@@ -40,19 +41,24 @@ final class RequestStream {
   /** Further users that a surge has left halfway never finish. */
   private static final int MOST_WAITING_USERS = 4;
 
+  /** So many users take turns, so that one who waits for an effect does not hold the others up. */
+  private static final int USERS = 3;
+
   /** A request that has ended, with the number of its step. */
   record Sample(int step, Outcomes.Sample outcome) {}
 
   private final Function<Exchange, SentRequest> sender;
   private final TrafficClock clock;
   private final Users users;
+  private final ConfirmedWrites writes;
   private final BooleanSupplier areTestsRunning;
   private final Deque<FlowRun> waiting = new ArrayDeque<>();
   private final Map<SentRequest, Step> underWay = new HashMap<>();
   private final Deque<Sample> samples = new ArrayDeque<>();
-  private final Map<Integer, Outcomes.Fate> lastFates = new HashMap<>();
+  private final Map<String, Outcomes.Fate> lastFates = new HashMap<>();
   private Load load;
   private int turn;
+  private int begun;
   private int leftOfSurge;
   private long fullUntilNanos = Long.MAX_VALUE;
   private long lastTroubleNanos;
@@ -69,10 +75,12 @@ final class RequestStream {
   RequestStream(
       Load load,
       Users users,
+      ConfirmedWrites writes,
       Function<Exchange, SentRequest> sender,
       TrafficClock clock,
       BooleanSupplier areTestsRunning) {
     this.users = users;
+    this.writes = writes;
     this.areTestsRunning = areTestsRunning;
     this.load = load;
     this.sender = sender;
@@ -96,9 +104,13 @@ final class RequestStream {
   }
 
   private FlowRun next() {
-    return waiting.isEmpty()
-        ? users.begin(load.flows().get(Math.floorMod(turn++, load.flows().size())))
-        : waiting.remove();
+    if (!waiting.isEmpty() && waiting.size() + underWay.size() >= USERS) {
+      return waiting.remove();
+    }
+    // Two users of three write something that is read back.
+    Optional<Flow> own = ++begun % 3 == 0 ? Optional.empty() : writes.nextFlow();
+    return users.begin(
+        own.orElseGet(() -> load.flows().get(Math.floorMod(turn++, load.flows().size()))));
   }
 
   private SentRequest send(FlowRun user, Runnable ifUsual) {
@@ -118,18 +130,17 @@ final class RequestStream {
       isStopped = true;
       return;
     }
-    boolean isUsual =
-        user.hear(request, reply.answer(), clock.now())
-            .filter(taken -> taken.fit() == Fit.UNLIKE)
-            .isEmpty();
+    Optional<FlowRun.Taken> taken = user.hear(request, reply.answer(), clock.now());
+    boolean isUsual = taken.filter(each -> each.fit() == Fit.UNLIKE).isEmpty();
+    boolean goesOn = taken.isEmpty() || writes.heard(user);
     if (!isUsual && user.hasLostLogin()) {
       return; // The next user logs in again, and shows whether the stack works.
     }
-    if (isUsual && user.next().isPresent() && waiting.size() < MOST_WAITING_USERS) {
+    if (isUsual && goesOn && user.next().isPresent() && waiting.size() < MOST_WAITING_USERS) {
       waiting.add(user);
     }
     Outcomes.Fate fate = fateOf(isUsual, reply);
-    lastFates.put(step.number(), fate);
+    lastFates.put(step.name().name(), fate);
     samples.add(
         new Sample(
             step.number(), new Outcomes.Sample(reply.beganNanos(), reply.endedNanos(), fate)));
@@ -189,8 +200,7 @@ final class RequestStream {
   /** Returns whether any of its requests was given up the last time that it was sent. */
   synchronized boolean isHanging() {
     return load.steps()
-        .map(Step::number)
-        .map(lastFates::get)
+        .map(step -> lastFates.get(step.name().name()))
         .anyMatch(Outcomes.Fate.UNANSWERED::equals);
   }
 

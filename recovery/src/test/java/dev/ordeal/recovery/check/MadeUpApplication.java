@@ -54,7 +54,8 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     NEVER_ARRIVED,
     REPLY_LOST,
     GOT_503,
-    GOT_429
+    GOT_429,
+    HELD
   }
 
   private final MadeUpStack stack;
@@ -66,6 +67,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private Listener listener = (call, caller, beginning) -> Decision.PASS;
   private final Optional<MadeUpRaces> races;
   private final Optional<MadeUpShop> shop;
+  private final Optional<MadeUpOffice> office;
 
   /** The last call, if its reply is held for the copy of a request. */
   private Optional<To> held = Optional.empty();
@@ -117,6 +119,10 @@ final class MadeUpApplication implements CallTaps, RequestSender {
         Optional.of(stack.trait())
             .filter(Trait::isOfShop)
             .map(trait -> new MadeUpShop(trait, this, clock, egress));
+    office =
+        Optional.of(stack.trait())
+            .filter(Trait::isOfOffice)
+            .map(trait -> new MadeUpOffice(trait, this, clock));
     // The first start of such a stack imports its schema.
     readyNanos =
         clock.now() + stack.start().toNanos() * (stack.isSlowToStart() && !hasKeptData ? 4 : 1);
@@ -138,6 +144,10 @@ final class MadeUpApplication implements CallTaps, RequestSender {
 
   Optional<MadeUpShop> shop() {
     return shop;
+  }
+
+  Optional<MadeUpOffice> office() {
+    return office;
   }
 
   int runs() {
@@ -171,6 +181,9 @@ final class MadeUpApplication implements CallTaps, RequestSender {
     down.add(service);
     shop.filter(any -> !way.equals(Optional.of(WalkStep.Way.PAUSE)))
         .ifPresent(own -> own.started(service));
+    office
+        .filter(any -> service.equals("worker"))
+        .ifPresent(own -> own.workerLeft(!way.equals(Optional.of(WalkStep.Way.PAUSE))));
     boolean isKill = way.equals(Optional.of(WalkStep.Way.KILL));
     if (service.equals("api") && !way.equals(Optional.of(WalkStep.Way.PAUSE))) {
       isStuck = false;
@@ -202,6 +215,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   }
 
   void bringBack(String service) {
+    office.ifPresent(MadeUpOffice::workerReturned);
     if (service.equals("api") && stack.is(Trait.TORN_BY_OUTAGE)) {
       isTorn |= killedInWriteNanos.filter(then -> clock.now() - then > 30 * SECOND).isPresent();
       killedInWriteNanos = Optional.empty();
@@ -257,6 +271,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
         races
             .map(own -> own.tests(runs))
             .or(() -> shop.map(any -> MadeUpShop.tests(runs)))
+            .or(() -> office.map(any -> MadeUpOffice.tests(runs)))
             .orElse(steps),
         ended);
   }
@@ -270,6 +285,7 @@ final class MadeUpApplication implements CallTaps, RequestSender {
           isDown("cache")
               || hasRetried
               || hasHiddenDamage
+              || office.filter(MadeUpOffice::hasStrangers).isPresent()
               || clock.now() < backlogUntilNanos - 20 * SECOND
               || (isRelapsing && runs % 3 == 0);
       then.accept(Optional.of("the page took too long").filter(any -> isAmiss));
@@ -314,6 +330,8 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   private void serve(String line, Consumer<String> then) {
     if (races.isPresent() && serves()) {
       races.get().serve(line, then);
+    } else if (office.isPresent() && serves()) {
+      office.get().serve(line, then);
     } else {
       String answer = serve(line);
       afterReply(() -> then.accept(answer));
@@ -421,6 +439,19 @@ final class MadeUpApplication implements CallTaps, RequestSender {
   /** The worker has sent this call long before, so the taps hear of it only with its reply. */
   Fate awaitJob() {
     return call(to -> listener.heardAtReply(to, "worker", "BRPOP".getBytes(ISO_8859_1)));
+  }
+
+  /** Has db push an update to a subscriber, and runs an action if it is held and then released. */
+  Fate push(String subscriber, Runnable whenReleased) {
+    To push = new To("db", 6379, false, new ArrayList<>(List.of(whenReleased)));
+    Decision decision =
+        isTapped && hearsCalls
+            ? listener.heardPush(push, subscriber, "SUBSCRIBE".getBytes(ISO_8859_1))
+            : Decision.PASS;
+    decision.observer().answered(new byte[0]);
+    return decision.action().equals(Action.PASS)
+        ? Fate.ANSWERED
+        : decision.action().equals(Action.of(CallFault.HOLD_REPLY)) ? Fate.HELD : Fate.REPLY_LOST;
   }
 
   private Fate call(Function<To, Decision> taps) {

@@ -96,7 +96,10 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
 
   private void take(WalkStep step) {
     check.taking(step);
-    if (step instanceof WalkStep.Out out) {
+    if (step.nodes().size() == 1
+        && services.stream().noneMatch(each -> each.nodes().equals(step.nodes()))) {
+      takeOnOneReplica(step);
+    } else if (step instanceof WalkStep.Out out) {
       check.moments().beforeFault();
       application.takeOut(serviceOf(step), Optional.of(out.way()));
       change(1);
@@ -110,7 +113,9 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
     } else if (step instanceof WalkStep.InterruptStart start) {
       check.interruptStart(start, killed -> change(1));
     } else if (step instanceof WalkStep.AtCall) {
-      check.take(new WalkStep.LearnCalls());
+      if (!step.startsStack()) {
+        check.take(new WalkStep.LearnCalls());
+      }
       change(0);
       check.take(step);
       change(Math.min(1, check.brokenCalls()));
@@ -132,6 +137,18 @@ public final class MadeUpCopy implements RunningCopy, RunningCopy.Faults, Traffi
     } else if (!application.isDown(serviceOf(step))) {
       restart(step);
     }
+  }
+
+  /** The other replica does all the work meanwhile. */
+  private void takeOnOneReplica(WalkStep step) {
+    if (step instanceof WalkStep.Out out) {
+      check.moments().beforeFault();
+      application
+          .office()
+          .filter(any -> out.way() == WalkStep.Way.PAUSE)
+          .ifPresent(MadeUpOffice::onePaused);
+    }
+    change(step instanceof WalkStep.Out ? 1 : 0);
   }
 
   private void restart(WalkStep step) {

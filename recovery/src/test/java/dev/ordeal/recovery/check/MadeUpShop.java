@@ -42,6 +42,7 @@ final class MadeUpShop {
   private long refusesUntilNanos;
   private boolean hasKeys;
   private boolean isStuck;
+  private boolean owesUnlock;
   private int connections = 5;
 
   MadeUpShop(Trait trait, MadeUpApplication application, Scheduler clock, Egress egress) {
@@ -58,6 +59,7 @@ final class MadeUpShop {
 
   void started(String service) {
     if (service.equals("api")) {
+      owesUnlock = false;
       hasKeys = false;
       isStuck = false;
       refusesUntilNanos = 0;
@@ -110,7 +112,7 @@ final class MadeUpShop {
   }
 
   private String order(String order) {
-    if (clock.now() < lockedUntilNanos) {
+    if (clock.now() < lockedUntilNanos && !owesUnlock) {
       return "409 locked";
     }
     Fate locking = application.call("SETNX");
@@ -122,7 +124,9 @@ final class MadeUpShop {
             && inTwoTries(() -> charge(order))
             && mail()
             && application.call("SADD") == Fate.ANSWERED;
-    if (inTwoTries(() -> application.call("DEL") != Fate.NEVER_ARRIVED)) {
+    // A process that lives gets rid of its lock in the end.
+    owesUnlock = !inTwoTries(() -> application.call("DEL") != Fate.NEVER_ARRIVED);
+    if (!owesUnlock) {
       lockedUntilNanos = 0;
     }
     if (isDone) {
@@ -167,7 +171,9 @@ final class MadeUpShop {
    * not make.
    */
   private void work() {
-    while (!application.isDown("worker") && !queue.isEmpty()) {
+    for (int left = queue.size() + 1;
+        left > 0 && !application.isDown("worker") && !queue.isEmpty();
+        left--) {
       String order = queue.remove();
       if (application.awaitJob() == Fate.ANSWERED
           && application.call("worker", "HSET") == Fate.ANSWERED) {

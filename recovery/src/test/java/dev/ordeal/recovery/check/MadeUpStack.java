@@ -107,6 +107,24 @@ public record MadeUpStack(
     MOVES_ON_BY_ITSELF(Truth.SOUND),
     /** An interrupted first start leaves its tests waiting for ever. */
     HANGS_AT_FIRST_START(Truth.FAILS),
+    /** A {@link MadeUpOffice} without a flaw. Its worker has two replicas. */
+    OFFICE(Truth.SOUND),
+    /** A job of a long outage of its worker is done only some time after the recovery. */
+    REDELIVERS_LATE(Truth.SOUND),
+    /** Its tests fail for good once another user has been created. */
+    TESTS_COUNT_ALL_USERS(Truth.SOUND),
+    OVERSELLS_TO_TESTS_THAT_COUNT(Truth.FAILS),
+    OVERSELLS(Truth.FAILS),
+    /** Jobs expire during a long outage of its worker. */
+    LOSES_EVENTS(Truth.FAILS),
+    HAS_TWO_LEADERS(Truth.FAILS),
+    CHARGES_AT_EACH_TRY(Truth.FAILS),
+    MISSES_AN_UPDATE(Truth.FAILS),
+    READS_FROM_STANDBY(Truth.FAILS),
+    DROPS_JOB_AFTER_RETRY(Truth.FAILS),
+    WORKER_KEEPS_LOCK(Truth.FAILS),
+    STORES_FAILED_RATES(Truth.FAILS),
+    RETRIES_AT_ONCE(Truth.WARNED),
     /** A {@link MadeUpShop} without a flaw. */
     SHOP(Truth.SOUND),
     /** It refuses all requests for a while after a call has got 503. */
@@ -150,6 +168,18 @@ public record MadeUpStack(
       return compareTo(SHOP) >= 0 && !isOfRaces();
     }
 
+    public boolean isOfOffice() {
+      return compareTo(OFFICE) >= 0 && compareTo(SHOP) < 0;
+    }
+
+    public boolean hasTestsThatCount() {
+      return isAnyOf(TESTS_COUNT_ALL_USERS, OVERSELLS_TO_TESTS_THAT_COUNT);
+    }
+
+    public boolean hasTwoWorkers() {
+      return isAnyOf(OFFICE, HAS_TWO_LEADERS);
+    }
+
     public boolean hasSlowTests() {
       return compareTo(SLOW_TESTS_THAT_COUNT) >= 0 && compareTo(MOVES_ON_BY_ITSELF) <= 0;
     }
@@ -171,7 +201,10 @@ public record MadeUpStack(
         seed,
         trait,
         trait == Trait.UNREACHED_SERVICE
-            || (random.nextInt(4) == 0 && !trait.isOfShop() && !trait.hasSlowTests()),
+            || (random.nextInt(4) == 0
+                && !trait.isOfShop()
+                && !trait.isOfOffice()
+                && !trait.hasSlowTests()),
         trait.isAnyOf(Trait.LOSES_WRITE, Trait.LEAKS_SLOWLY) ? 3 : 1 + random.nextInt(2),
         trait.isAnyOf(Trait.LOCKED_AT_FIRST_START, Trait.HANGS_AT_FIRST_START)
             || random.nextInt(3) == 0,
@@ -183,12 +216,17 @@ public record MadeUpStack(
                 Trait.UNREACHED_SERVICE,
                 Trait.TORN_BY_OUTAGE,
                 Trait.SLOW_TESTS_THAT_COUNT,
-                Trait.HIDES_DAMAGE_OF_KILL)
+                Trait.HIDES_DAMAGE_OF_KILL,
+                Trait.REDELIVERS_LATE,
+                Trait.LOSES_EVENTS)
+            || trait.hasTwoWorkers()
+            || trait.hasTestsThatCount()
             || (random.nextInt(25) == 0 && !trait.isOfShop() && trait.truth() != Truth.NO_VERDICT),
         Duration.ofMillis(
             trait.isAnyOf(Trait.FLAKY_TESTS, Trait.LEAKS_SLOWLY)
                     || trait.isOfRaces()
                     || trait.isOfShop()
+                    || trait.isOfOffice()
                 ? random.nextInt(50, 500)
                 : trait.hasSlowTests() ? random.nextInt(4_000, 12_000) : 50L << random.nextInt(8)),
         Duration.ofSeconds(

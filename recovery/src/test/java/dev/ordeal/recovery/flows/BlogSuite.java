@@ -119,6 +119,11 @@ final class BlogSuite {
     call("GET " + path, token, Map.of(), 200);
   }
 
+  void likesThePostOfAnother() {
+    String path = publish(admin());
+    call("POST " + path.replace("posts", "likes"), newUser(), Map.of(), 201);
+  }
+
   void deletesAPost() {
     String token = newUser();
     String path = publish(token);

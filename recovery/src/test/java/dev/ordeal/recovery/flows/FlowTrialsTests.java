@@ -166,6 +166,31 @@ class FlowTrialsTests {
   }
 
   @Test
+  void each_write_that_a_read_follows_can_be_read_back() {
+    Flows flows =
+        Learned.from(
+                1,
+                0,
+                List.of(BlogSuite::editsAPost, BlogSuite::deletesAPost, BlogSuite::usesAFixedName))
+            .flows();
+    assertThat(flows.readBacks())
+        .extracting(each -> each.write().name().name())
+        .containsExactlyInAnyOrder("POST /posts", "PATCH /posts/*", "DELETE /posts/*");
+    assertThat(flows.unreadWrites())
+        .containsExactlyInAnyOrder("POST /tags", "DELETE /tags/dragons");
+  }
+
+  @Test
+  void a_second_user_has_its_own_account_and_shares_the_record() {
+    Flows flows = Learned.from(1, 0, List.of(BlogSuite::likesThePostOfAnother)).flows();
+    Call.Request like = new Call.Request("POST /likes/*", 1);
+    Flow flow = flows.around(like).orElseThrow();
+    assertThat(flows.contested()).containsExactly(like);
+    assertThat(Rival.of(flow, flow.steps().getLast()).map(Flow::words))
+        .contains("POST /register, POST /login, POST /likes/*");
+  }
+
+  @Test
   void of_thousands_of_requests_the_first_are_learned() {
     Flows flows = Learned.from(1, 1_200, List.of()).flows();
 

@@ -111,7 +111,8 @@ final class MadeUpBlog implements RequestSender {
     String last = line[1].substring(line[1].lastIndexOf('/') + 1);
     Map<String, List<String>> fields = Fields.ofRequest(request.body());
     UnaryOperator<String> field = name -> fields.getOrDefault(name, List.of("")).getFirst();
-    String route = line[0] + " " + line[1].replaceFirst("(?<=/(posts|tags|comments)/).*", "*");
+    String route =
+        line[0] + " " + line[1].replaceFirst("(?<=/(posts|tags|comments|likes)/).*", "*");
     String cookie =
         request.headers().getOrDefault("cookie", "").replaceFirst(".*sid=([^;]*).*", "$1");
     return switch (route) {
@@ -212,6 +213,7 @@ final class MadeUpBlog implements RequestSender {
             : answer(200, Map.of("changed", true));
       }
       case "DELETE /posts/*" -> answer(200, Map.of("deleted", posts.remove(id) != null));
+      case "POST /likes/*" -> answer(201, Map.of("liked", true));
       case "POST /restore" ->
           answer(200, Map.of("restored", posts.put("900", new Post(user, "Welcome")) == null));
       case "POST /tags" ->

@@ -1,5 +1,6 @@
 package dev.ordeal.report.search;
 
+import java.time.Duration;
 import java.util.Locale;
 
 /** The ways in which a call between two services is broken. */
@@ -21,7 +22,21 @@ public enum CallFault {
   KILL_CALLER(
       "caller dies",
       Moment.AFTER_CALL,
-      "%s was killed and started again, just after %s had got %s");
+      "%s was killed and started again, just after %s had got %s"),
+  /** It gets 503 if it is in plain HTTP, and otherwise never arrives. */
+  KEEP_FAILING(
+      "keeps failing", Moment.AT_CALL, "each call from %s to %s failed for 5 s, from %s on"),
+  DROP_PUSH(
+      "push is lost",
+      Moment.AT_REPLY,
+      "the connection from %s to %s was reset when %2$s pushed an update"),
+  DELAY_PUSH("push is late", Moment.AT_REPLY, "what %2$s pushed to %1$s was held back for 2 s");
+
+  /** How long a call {@linkplain #KEEP_FAILING keeps failing}. */
+  public static final Duration FAILING = Duration.ofSeconds(5);
+
+  /** How long a push is {@linkplain #DELAY_PUSH held back}. */
+  public static final Duration DELAY = Duration.ofSeconds(2);
 
   /** When the fault acts on its call. */
   public enum Moment {

@@ -54,7 +54,7 @@ public record CallTable(List<CallRow> rows) {
 
   /** Returns whether a call has no verdict. */
   public boolean isDoubtful() {
-    return findings(State.SUSPECTED) + findings(State.UNCLEAR) > 0;
+    return suspected() + findings(State.UNCLEAR) > 0;
   }
 
   /** Returns one line such as {@code 212 broken in 9 requests: 1 failure; 40 left out}. */
@@ -100,5 +100,10 @@ public record CallTable(List<CallRow> rows) {
         .map(each -> each.text() + ": " + each.finding())
         .distinct()
         .toList();
+  }
+
+  /** Returns the faults that any of its calls can get. */
+  public List<CallFault> faults() {
+    return attempts().map(Attempt::fault).distinct().sorted().toList();
   }
 }

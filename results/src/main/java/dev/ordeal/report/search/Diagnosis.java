@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
  * @param title such as {@code api does not recover after redis is killed}
  * @param group the same for failures that differ only in the kind of fault
  * @param overlaps one, if overlapping requests have done the harm
+ * @param writes one, if a write of a flow is lost or done twice
  */
 public record Diagnosis(
     String title,
@@ -21,7 +22,9 @@ public record Diagnosis(
     List<Line> lines,
     Symptom symptom,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<OverlapHistory> overlaps) {
+        List<OverlapHistory> overlaps,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<WriteHistory> writes) {
   /** The page of the manual with a section for each symptom. */
   public static final String FIXES = "usual-fixes.md";
 
@@ -58,11 +61,19 @@ public record Diagnosis(
     LEFT_HALF_DONE,
     BREAKS_WHEN_TIME_PASSES,
     MISSES_A_CHANGE_OF_ITS_SERVER,
-    A_POD_STAYS_UNREADY;
+    A_POD_STAYS_UNREADY,
+    MISSES_ITS_OWN_WRITE,
+    RETRIES_WITHOUT_A_PAUSE;
 
     /** Returns whether it is proven harm to users' data, which fails every search. */
     public boolean isHarm() {
-      return List.of(LOSES_EARLIER_DATA, ACCEPTED_TWICE, LOST_UPDATE, OLD_DATA_AFTER_A_WRITE)
+      return List.of(
+              LOSES_EARLIER_DATA,
+              ACCEPTED_TWICE,
+              LOST_UPDATE,
+              OLD_DATA_AFTER_A_WRITE,
+              A_RETRY_REPEATS_A_WRITE,
+              MISSES_ITS_OWN_WRITE)
           .contains(this);
     }
 
@@ -77,16 +88,30 @@ public record Diagnosis(
 
   /** Creates the diagnosis of a fault. */
   public Diagnosis(String title, String group, List<Line> lines, Symptom symptom) {
-    this(title, group, lines, symptom, List.of());
+    this(title, group, lines, symptom, List.of(), List.of());
   }
 
   public Diagnosis with(Line line) {
-    return new Diagnosis(title, group, Tried.both(lines, List.of(line)), symptom, overlaps);
+    return new Diagnosis(title, group, Tried.both(lines, List.of(line)), symptom, overlaps, writes);
+  }
+
+  public Diagnosis with(OverlapHistory history) {
+    return new Diagnosis(title, group, lines, symptom, List.of(history), writes);
+  }
+
+  public Diagnosis with(WriteHistory history) {
+    return new Diagnosis(title, group, lines, symptom, overlaps, List.of(history));
   }
 
   /** Returns the verdict of a trial whose stack has recovered, and that fails only by this. */
   public String asWarning() {
-    String ofFault = symptom == Symptom.LOSES_EARLIER_DATA ? "Lost data: " : "Warning: ";
+    String ofFault =
+        switch (symptom) {
+          case LOSES_EARLIER_DATA -> "Lost data: ";
+          case A_RETRY_REPEATS_A_WRITE -> "Repeated write: ";
+          case MISSES_ITS_OWN_WRITE -> "Stale read: ";
+          default -> "Warning: ";
+        };
     return (overlaps.isEmpty() ? ofFault : "Not linearizable: ") + title + ".";
   }
 

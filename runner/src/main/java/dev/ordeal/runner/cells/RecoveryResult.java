@@ -149,9 +149,8 @@ public record RecoveryResult(
     return new RecoveryResult(outcome, 0, words, "", false, 0, 0, 0, 0, Details.NONE, otherCause);
   }
 
-  /** Returns the failure of a stack that has not started after a kill at its first start. */
-  public static RecoveryResult ofFirstStart(String service, long millis, String words) {
-    String cause = "no start after a kill at the first start of " + service;
+  /** Returns the failure of a stack that has not started after a fault at its first start. */
+  public static RecoveryResult ofFirstStart(String cause, long millis, String words) {
     return new RecoveryResult(
         Outcome.BROKEN,
         millis,
@@ -194,6 +193,22 @@ public record RecoveryResult(
         all,
         details,
         otherCause);
+  }
+
+  /** Returns it for a harm that has been seen directly, whatever else has made the tests fail. */
+  public RecoveryResult withoutOtherCause() {
+    return new RecoveryResult(
+        outcome,
+        millis,
+        words,
+        cause,
+        passedInFault,
+        runs,
+        settledMillis,
+        wrongItems,
+        items,
+        details,
+        OtherCause.NONE);
   }
 
   public RecoveryResult withSentence(String sentence) {

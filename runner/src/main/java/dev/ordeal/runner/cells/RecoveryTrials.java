@@ -126,6 +126,9 @@ public record RecoveryTrials(
                         ? Stream.of(new Cell(WHOLE_STACK, fault))
                             .filter(any -> judge == Judge.TESTS)
                         : all.stream().map(each -> new Cell(each, fault)))
+            .filter(cell ->
+                !cell.fault.isOfOneReplica()
+                    || (judge == Judge.TESTS && cell.fault.canHit(cell.service, all)))
             // Walks are for the members of a cluster.
             .filter(cell ->
                 judge == Judge.TESTS

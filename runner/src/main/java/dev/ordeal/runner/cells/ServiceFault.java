@@ -101,6 +101,18 @@ public enum ServiceFault {
       return lasting(out(Way.PAUSE, service), back(service));
     }
   },
+  KILL_ONE("kill", "one replica of %s is killed") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return inTurn(Way.KILL, service, SHORT);
+    }
+  },
+  PAUSE_ONE("pause", "one replica of %s is paused for 40 s") {
+    @Override
+    List<WalkStep> steps(Service service, List<Service> all) {
+      return inTurn(Way.PAUSE, service, LONGER_THAN_LEASE);
+    }
+  },
   RESET("reset", "the connections of %s are reset") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
@@ -200,6 +212,9 @@ public enum ServiceFault {
 
   private static final WalkStep SHORT = new WalkStep.Wait(1_000_000_000L);
   private static final WalkStep HALF_OF_LONG = new WalkStep.Wait(30_000_000_000L);
+  private static final WalkStep LONGER_THAN_LEASE = new WalkStep.Wait(40_000_000_000L);
+  private static final WalkStep BETWEEN_REPLICAS = new WalkStep.Wait(10_000_000_000L);
+  private static final int MOST_REPLICAS = 3;
   private static final WalkStep TESTS = new WalkStep.RunSuite(true);
 
   private final String fault;
@@ -389,7 +404,12 @@ public enum ServiceFault {
   }
 
   boolean canHit(Service service, List<Service> all) {
-    return obstacle(service, all).isEmpty();
+    return obstacle(service, all).isEmpty() && (!isOfOneReplica() || service.nodes().size() > 1);
+  }
+
+  /** Returns whether the other replicas of its service go on. */
+  public boolean isOfOneReplica() {
+    return this == KILL_ONE || this == PAUSE_ONE;
   }
 
   /** Returns why this fault cannot hit a service. */
@@ -429,5 +449,17 @@ public enum ServiceFault {
 
   private static List<WalkStep> lasting(WalkStep begin, WalkStep end) {
     return List.of(begin, HALF_OF_LONG, TESTS, HALF_OF_LONG, end);
+  }
+
+  /** Takes one replica out after another, since nothing tells which of them leads. */
+  private static List<WalkStep> inTurn(Way way, Service service, WalkStep absence) {
+    return service.nodes().stream()
+        .limit(MOST_REPLICAS)
+        .map(List::of)
+        .flatMap(one ->
+            Stream.of(
+                BETWEEN_REPLICAS, new WalkStep.Out(way, one), absence, new WalkStep.Back(one)))
+        .skip(1)
+        .toList();
   }
 }

@@ -24,8 +24,13 @@ public record Call(
     /** It is a worker, which gets no request itself and does the job that the request has left. */
     AFTER_REQUEST,
     /** It makes the call only once after each start. */
-    AFTER_START
+    AFTER_START,
+    /** It makes the call only at the first use of a fresh stack, and stores the result. */
+    AT_FIRST_USE
   }
+
+  /** The name of what a server sends unasked, as to a subscriber or a standby. */
+  public static final String PUSH = "push";
 
   /** Creates a call that its service makes in a request, or else at any time of a run. */
   public Call(
@@ -70,6 +75,16 @@ public record Call(
               request.map(each -> ", in " + each.words()).orElse(", outside of requests");
           case AFTER_REQUEST -> ", after " + request.orElseThrow().words();
           case AFTER_START -> ", made once after a start";
+          case AT_FIRST_USE -> ", made once on a fresh stack";
         };
+  }
+
+  /** Returns whether no later run of the tests causes it. */
+  public boolean isMadeOnce() {
+    return when == When.AFTER_START || when == When.AT_FIRST_USE;
+  }
+
+  public boolean isPush() {
+    return name.equals(PUSH);
   }
 }

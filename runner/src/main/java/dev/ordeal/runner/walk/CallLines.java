@@ -26,10 +26,11 @@ final class CallLines {
       Pattern.compile(
           ("(?<fault>\\S+) +\"(?<name>[^\"]*)\"(?: +#(?<number>N))?"
                   + " +from +(?<caller>[^\\s,]+) +to +(?<dependency>[^\\s,]+)"
-                  + "(?<once> +after +its +start)?"
+                  + "(?<once> +after +its +start|(?<fresh> +on +a +fresh +stack))?"
                   + "(?: +(?<when>in|after) +\"(?<request>[^\"]*)\"(?: +#(?<place>N))?"
                   + "(?:, +or +call +(?<position>N))?)?"
                   + "(?:, +(?<span>until|during) +\"(?<until>[^\"]*)\"(?: +#(?<later>N))?)?"
+                  + "(?<rival>, +by +another +user)?"
                   + "(?:, +in +(?<runs>0|N) +runs)?(?:, +resent +(?<resends>N) +times)?")
               .replace("N)", COUNT + ")"));
 
@@ -41,7 +42,8 @@ final class CallLines {
           + of(overlap.call())
           + (overlap.isTwin()
               ? ""
-              : (overlap.isLate() ? ", during " : ", until ") + of(overlap.until()));
+              : (overlap.isLate() ? ", during " : ", until ") + of(overlap.until()))
+          + (overlap.isOfAnotherUser() ? ", by another user" : "");
     }
     if (!(step instanceof WalkStep.BreakCall broken)) {
       return step instanceof WalkStep.LearnStart start
@@ -66,6 +68,7 @@ final class CallLines {
               case IN_RUN -> call.request().map(each -> " in " + of(each)).orElse("");
               case AFTER_REQUEST -> " after " + of(call.request().orElseThrow());
               case AFTER_START -> " after its start";
+              case AT_FIRST_USE -> " on a fresh stack";
             });
   }
 
@@ -91,6 +94,7 @@ final class CallLines {
             .findFirst();
     if (way.isEmpty()
         || form.group("until") != null
+        || form.group("rival") != null
         || (form.group("once") != null && form.group("when") != null)) {
       throw new IllegalArgumentException(
           "expected a line such as 'drop-call \"COMMIT\" #1 from web to db in \"POST /notes\" #1', found '%s'"
@@ -112,6 +116,7 @@ final class CallLines {
   private static WalkStep overlap(String line, Matcher form) {
     if (!form.matches()
         || !"in".equals(form.group("when"))
+        || (form.group("rival") != null && form.group("until") != null)
         || Stream.of("once", "position", "runs", "resends")
             .anyMatch(part -> form.group(part) != null)) {
       throw new IllegalArgumentException(
@@ -122,7 +127,8 @@ final class CallLines {
     return new WalkStep.Overlap(
         call,
         request(form, "until", "later").or(call::request).orElseThrow(),
-        "during".equals(form.group("span")));
+        "during".equals(form.group("span")),
+        form.group("rival") != null);
   }
 
   private static Call call(Matcher form) {
@@ -133,7 +139,7 @@ final class CallLines {
         form.group("name"),
         count(form, "number").orElse(1),
         form.group("once") != null
-            ? Call.When.AFTER_START
+            ? (form.group("fresh") != null ? Call.When.AT_FIRST_USE : Call.When.AFTER_START)
             : "after".equals(form.group("when")) ? Call.When.AFTER_REQUEST : Call.When.IN_RUN);
   }
 

@@ -175,6 +175,10 @@ public final class CommandLines {
         }
       }
     }
+    if (step instanceof WalkStep.BreakCall && step.startsStack() && !before.isEmpty()) {
+      return Optional.of(
+          "a call 'on a fresh stack' starts the stack, so it must be the first step");
+    }
     if (step instanceof WalkStep.InterruptStart start && Judge.of(target) == Judge.TESTS) {
       List<String> names =
           ServicesTarget.withJobs(target).stream()

@@ -146,7 +146,7 @@ public interface Walk {
 
     @Override
     public boolean interruptsStart() {
-      return !steps.isEmpty() && steps.get(0) instanceof WalkStep.InterruptStart;
+      return !steps.isEmpty() && steps.get(0).startsStack();
     }
   }
 }

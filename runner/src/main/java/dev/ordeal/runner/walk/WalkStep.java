@@ -53,6 +53,12 @@ public sealed interface WalkStep {
     return this instanceof Act || this instanceof RefuseHost || this instanceof JumpClocks;
   }
 
+  /** Returns whether it starts the stack, and so can only be the first step. */
+  default boolean startsStack() {
+    return this instanceof InterruptStart
+        || (this instanceof BreakCall broken && broken.call().when() == Call.When.AT_FIRST_USE);
+  }
+
   /** Returns whether clients take it. */
   default boolean isOfClients() {
     return this instanceof Write
@@ -304,8 +310,15 @@ public sealed interface WalkStep {
    * @param call names the request that is copied, and the call whose reply is held
    * @param until the request after whose answer the copy goes on: its original, or a later one
    * @param isLate whether the copy is sent only just before that later one
+   * @param isOfAnotherUser whether a second user sends the copy, for the same record
    */
-  record Overlap(Call call, Call.Request until, boolean isLate) implements AtCall {
+  record Overlap(Call call, Call.Request until, boolean isLate, boolean isOfAnotherUser)
+      implements AtCall {
+    /** Creates one whose copy has the same bytes as its original. */
+    public Overlap(Call call, Call.Request until, boolean isLate) {
+      this(call, until, isLate, /* isOfAnotherUser= */ false);
+    }
+
     /** Its word in a scenario, and the name of its fault in a history. */
     public static final String WORD = "overlap";
 

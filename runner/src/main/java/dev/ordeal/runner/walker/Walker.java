@@ -323,11 +323,15 @@ public final class Walker implements Walk.Position {
 
   private void breakCall(WalkStep.AtCall step, StepRunner tests, Runnable then) {
     List<String> nodes = ServicesTarget.nodesOf(trial.target(), step.call().dependency());
-    tests.take(
-        new WalkStep.LearnCalls(),
+    Runnable fault =
         () ->
             faults.during(
-                StepFault.of(step, nodes, tests::brokenCalls), end -> tests.take(step, end), then));
+                StepFault.of(step, nodes, tests::brokenCalls), end -> tests.take(step, end), then);
+    if (step.startsStack()) {
+      fault.run();
+    } else {
+      tests.take(new WalkStep.LearnCalls(), fault);
+    }
   }
 
   /**

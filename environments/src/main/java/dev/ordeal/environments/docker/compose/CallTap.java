@@ -5,6 +5,7 @@ import dev.ordeal.environments.CallTaps;
 import dev.ordeal.environments.EnvironmentException;
 import java.util.Collection;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,8 +16,15 @@ final class CallTap {
 
   /** Decides about a call from an address. */
   interface Decider {
-    CallTaps.Decision decide(
-        CallTaps.Handle call, String address, boolean isAtReply, byte[] beginning);
+    CallTaps.Decision decide(CallTaps.Handle call, String address, Place place, byte[] beginning);
+  }
+
+  /** What waits for a decision, by its word in {@code calls.pl}. */
+  enum Place {
+    FIRST,
+    LATER,
+    WAITED,
+    PUSHED
   }
 
   private final String service;
@@ -51,10 +59,10 @@ final class CallTap {
   private void hear(String[] words) {
     switch (words[0]) {
       case "call" -> {
+        Place place = Place.valueOf(words[4].toUpperCase(Locale.ROOT));
         Call call =
-            new Call(service, Integer.parseInt(words[3]), words[4].equals("first"), words[1], this);
-        CallTaps.Decision decision =
-            decider.decide(call, words[2], words[4].equals("waited"), HEX.parseHex(words[5]));
+            new Call(service, Integer.parseInt(words[3]), place == Place.FIRST, words[1], this);
+        CallTaps.Decision decision = decider.decide(call, words[2], place, HEX.parseHex(words[5]));
         if (!decision.equals(CallTaps.Decision.PASS)) {
           observers.put(call.id(), decision.observer());
         }

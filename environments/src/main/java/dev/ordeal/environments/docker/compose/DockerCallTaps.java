@@ -101,14 +101,18 @@ final class DockerCallTaps implements CallTaps, AutoCloseable {
     tap.start(container.client(), helper);
   }
 
-  private Decision decide(Handle call, String address, boolean isAtReply, byte[] beginning) {
+  private Decision decide(Handle call, String address, CallTap.Place place, byte[] beginning) {
     if (senders.contains(address)) {
       return Decision.PASS;
     }
     Optional<String> caller = serviceAt(address);
-    return isAtReply
-        ? caller.map(name -> listener.heardAtReply(call, name, beginning)).orElse(Decision.PASS)
-        : listener.heard(call, caller, beginning);
+    return switch (place) {
+      case FIRST, LATER -> listener.heard(call, caller, beginning);
+      case WAITED ->
+          caller.map(name -> listener.heardAtReply(call, name, beginning)).orElse(Decision.PASS);
+      case PUSHED ->
+          caller.map(name -> listener.heardPush(call, name, beginning)).orElse(Decision.PASS);
+    };
   }
 
   private Optional<String> serviceAt(String address) {

@@ -9,9 +9,10 @@
 #
 # It prints:
 #   ready
-#   call ID ADDRESS PORT first|later|waited DATA
+#   call ID ADDRESS PORT first|later|waited|pushed DATA
 #                               a call of a connection begins, and waits for one of the decisions below. After
-#                               "waited" it is its reply that begins: the call has passed before a later one
+#                               "waited" it is its reply that begins: the call has passed before a later one.
+#                               After "pushed" the server sends more, although a later call has come since its reply
 #   sent ID DATA                the bytes of a recorded call; none for what is sent while a reply is held
 #   answer ID DATA              the bytes of a recorded reply; of any other only that it has begun
 #   closed ID caller|server     an end has closed the connection of a call that is recorded, held or answered
@@ -206,7 +207,7 @@ sub from_client {
     }
     if (begins_call($it)) {
         @$it{qw(name is_asking sent answer)} = (defined $path ? "HTTP/2 $path" : name_of($it, $data), 1, 0, 0);
-        $it->{decision} = decide($it, $it->{id} ? 'later' : 'first');
+        $it->{decision} = decide($it, $it->{calls}++ ? 'later' : 'first');
     }
     @$it{qw(syncs ticks)} = ($syncs, (POSIX::times)[0]);
     return answer_with_error($it, $sequence) if $ERROR_ANSWERS{$it->{decision}};
@@ -227,6 +228,15 @@ sub begin_reply {
     print "answer $it->{id} \n" if $it->{decision} ne 'ignored';
 }
 
+# The greeting of a new connection is no push.
+sub begin_push {
+    my ($it) = @_;
+    return if !is_left_alone($it) || ($it->{id} // 0) == $last_id || ($it->{is_new} && !$it->{calls});
+    $it->{name} //= '';
+    $it->{decision} = decide($it, 'pushed');
+    print "answer $it->{id} \n" if $it->{decision} ne 'ignored';
+}
+
 # Returns no verdict for a packet that is held.
 sub from_server {
     my ($it, $packet, $sequence, $acknowledged, $data) = @_;
@@ -240,7 +250,8 @@ sub from_server {
         return $ACCEPT if $data =~ m{\A(?:HTTP/1\.1 10[023](?:[^\r\n]++\r\n|\r\n)(?:[^\r\n]++\r\n)*+\r\n)++\z};
         $closing_ports{$it->{port}} = $data =~ $HTTP_CLOSE if $data =~ m{\AHTTP/1};
         learn_from_reply($it, $data);
-        begin_reply($it) if $it->{is_asking};
+        $it->{client_awaits} //= $sequence;
+        $it->{is_asking} ? begin_reply($it) : begin_push($it);
         return reset_both($it) if $it->{decision} eq 'drop-reply';
         $it->{held} //= [] if $it->{decision} eq 'hold-reply';
         $it->{is_asking} = 0;
@@ -262,8 +273,8 @@ sub judge {
     delete $connections{$key} if $flags & $SYN;
     my $it = $connections{$key};
     unless ($it) {
-        return $ACCEPT if $data eq '';
-        @{$it = $connections{$key} = {}}{qw(client client_port server port)} = @ends;
+        return $ACCEPT if $data eq '' && !($flags & $SYN);
+        @{$it = $connections{$key} = {}}{qw(client client_port server port is_new)} = (@ends, $flags & $SYN);
     }
     if ($it->{is_reset}) {
         return $flags & $RST ? $ACCEPT : reset_both($it);
