@@ -108,17 +108,15 @@ final class RecoveryText {
 
   /** Returns a failure that is understood, but not yet confirmed, in the same form. */
   static List<String> suspicion(Diagnosis diagnosis, Terminal terminal) {
-    return suspicion(
-        diagnosis,
-        switch (diagnosis.symptom()) {
-          case DOUBLED_WORK, A_RETRY_REPEATS_A_WRITE, MISSES_ITS_OWN_WRITE ->
-              "it is still to be confirmed";
-          default ->
-              diagnosis.overlaps().isEmpty()
-                  ? "it has failed twice; the long wait still runs, to see whether it heals"
-                  : "it has shown twice, and a fresh copy is still to confirm it";
-        },
-        terminal);
+    String state = "it has failed twice; the long wait still runs, to see whether it heals";
+    if (!diagnosis.overlaps().isEmpty()) {
+      state = "it has shown twice, and a fresh copy is still to confirm it";
+    } else if (!diagnosis.writes().isEmpty()) {
+      state = "it has shown once, and a fresh copy is still to confirm it";
+    } else if (diagnosis.symptom().isHarm()) {
+      state = "it has shown twice, and its control still runs";
+    }
+    return suspicion(diagnosis, state, terminal);
   }
 
   private static List<String> suspicion(Diagnosis diagnosis, String state, Terminal terminal) {

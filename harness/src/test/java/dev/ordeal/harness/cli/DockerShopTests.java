@@ -70,6 +70,7 @@ class DockerShopTests {
             "worker SET",
             "worker BRPOP",
             "front GET /charges/*",
+            "worker push",
             "front GET /keys, made once after a start");
     assertThat(
             stack.record().calls().stream()

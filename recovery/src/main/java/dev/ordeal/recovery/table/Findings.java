@@ -50,14 +50,13 @@ final class Findings {
                 .filter(other -> other.isOpen() || other.isConfirmed())
                 .mapToInt(Question::suspectedTrials)
                 .sum();
-    // One trial of an overlap has already shown its harm twice, and no wait can undo doubled work.
+    // One trial of an overlap has already shown its harm twice. One that reads writes back has
+    // compared them with those of other users.
     Optional<Diagnosis> likely =
         question
             .likelyDiagnosis()
             .filter(found ->
-                failures >= 2
-                    || question.fault().repeatsItself()
-                    || found.symptom() == Diagnosis.Symptom.DOUBLED_WORK);
+                failures >= 2 || question.fault().repeatsItself() || !found.writes().isEmpty());
     if (likely.isPresent() && shown.add(likely.get().group())) {
       named.add(question);
       question.markShown();

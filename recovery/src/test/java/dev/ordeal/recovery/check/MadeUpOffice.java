@@ -193,7 +193,8 @@ final class MadeUpOffice {
             .anyMatch(any -> application.call("worker", "POST /mails HTTP/1.1") == Fate.ANSWERED);
     if (isSent) {
       jobs.element().mails = hasTwoLeaders ? 2 : 1;
-    } else if (trait != Trait.DROPS_JOB_AFTER_RETRY) {
+    } else if (trait != Trait.DROPS_JOB_AFTER_RETRY
+        || application.call("worker", "XACK") != Fate.ANSWERED) {
       return false;
     }
     jobs.remove();
