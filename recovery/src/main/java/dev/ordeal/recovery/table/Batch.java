@@ -26,10 +26,15 @@ final class Batch {
     return passes.isEmpty();
   }
 
+  /** Returns how long a copy goes on without tests of this length. */
+  static long periodOf(long runNanos) {
+    return Math.max(LEAST_NANOS, RUNS * runNanos);
+  }
+
   /** Returns whether tests of this length are to run before any further job. */
   boolean isDue(long nowNanos, long runNanos) {
     return !passes.isEmpty()
-        && (nowNanos - sinceNanos >= Math.max(LEAST_NANOS, RUNS * runNanos)
+        && (nowNanos - sinceNanos >= periodOf(runNanos)
             || passes.stream().anyMatch(pass -> questionOf(pass).largestBatch() <= passes.size()));
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.recovery.table;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.environments.RealStack;
 import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.BrokenCall;
 import dev.ordeal.recovery.CopyEvent;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -148,18 +148,11 @@ final class CallQueue implements QuestionQueue {
   /** The copy that takes the first looks. */
   private Optional<Copy> breaker = Optional.empty();
 
-  /**
-   * Plans the calls of a search.
-   *
-   * @param share picks the faults that it tries; empty if it breaks no calls
-   */
-  CallQueue(
-      Optional<UnaryOperator<List<BreakCall>>> share,
-      long most,
-      Duration limit,
-      Consumer<Command> output) {
-    looks = new FirstLooks<>(share, most, FOR_DROPS, step -> CallOrder.writeOf(step.call()));
-    this.limit = limit;
+  CallQueue(TablePlan plan, RealStack stack, Consumer<Command> output) {
+    looks =
+        new FirstLooks<>(
+            plan.calls(stack), plan, FOR_DROPS, step -> CallOrder.writeOf(step.call()));
+    limit = plan.recoveryLimit();
     this.output = output;
   }
 
@@ -282,12 +275,20 @@ final class CallQueue implements QuestionQueue {
     }
   }
 
+  
   @Override
   public void spend(long nanos, List<Job> running) {
     if (running.stream()
-        .anyMatch(job -> job.patience() == Patience.FIRST_LOOK && !job.isOverlap())) {
+        .filter(job -> job.patience() == Patience.FIRST_LOOK && !job.isOverlap())
+        .anyMatch(job -> prefersHolds() || !mostlyWaits(job))) {
       looks.spend(nanos);
     }
+  }
+
+  /** The few faults that last take no time from the budget of the quick ones. */
+  private static boolean mostlyWaits(Job job) {
+    return job.steps().getFirst() instanceof BreakCall step
+        && (step.way().isLasting() || step.way() == CallFault.KEEP_FAILING);
   }
 
   @Override
@@ -446,7 +447,7 @@ final class CallQueue implements QuestionQueue {
                         crashes.getOrDefault(each.fault().target(), 0) >= CRASHES_IN_A_ROW)
                     .thenComparing(each -> !isNeeded(each))
                     .thenComparing(each -> stepOf(each).way() != CallFault.KEEP_FAILING)
-                    .thenComparing(each -> stepOf(each).way().isLasting())
+                    .thenComparing(each -> stepOf(each).way().isLasting() != prefersHolds())
                     .thenComparing(each -> isQuick(each) == prefersRestarts())
                     .thenComparing(each -> !hasFlow(each))
                     .thenComparing(each -> isOfStart(each) != areStartsBehind()));
@@ -484,6 +485,11 @@ final class CallQueue implements QuestionQueue {
             .toList();
     return 2 * (begun.stream().filter(CallQueue::isOfStart).count() + learnedStarts)
         <= begun.size() + learnedStarts;
+  }
+
+  /** Under a time limit, thousands of quick faults must not keep out the few held replies. */
+  private boolean prefersHolds() {
+    return looks.spent().compareTo(FOR_DROPS) >= 0;
   }
 
   private boolean prefersRestarts() {

@@ -95,6 +95,11 @@ final class Controls {
     return runs < wantedRuns;
   }
 
+  /** Returns whether it needs more than one further run, as when the tests may be flaky. */
+  boolean needsManyRuns() {
+    return runs + 2 < wantedRuns;
+  }
+
   void learn(Report report) {
     if (report.job() instanceof Job.Control control) {
       passed.add(control.watch());

@@ -45,6 +45,7 @@ final class Dispatcher {
 
   private long nowNanos;
   private long runNanos;
+  private long controlRanNanos;
   private boolean sparesRuns;
   private boolean hadSeveral;
   private boolean hasStartedFurther;
@@ -244,7 +245,8 @@ final class Dispatcher {
     if (sparesRuns) {
       controls().loseTraffic();
     }
-    if (isControl(copy) && (copy.isFresh() || (hadSeveral && controls().needsRun()))) {
+    if (isControl(copy) && (copy.isFresh() || (hadSeveral && isControlDue()))) {
+      controlRanNanos = nowNanos;
       controls().setRunning(true);
       copy.begin(Optional.of(copy.isFresh() ? new Job.Control(firstControl) : new Job.OneRun()));
     } else if (isControl(copy) && isSeveral() && sparesRuns) {
@@ -255,11 +257,26 @@ final class Dispatcher {
     return copy.job();
   }
 
+  /** One run of slow tests serves as the control of all that has happened since the last. */
+  private boolean isControlDue() {
+    return controls().needsRun()
+        && (!sparesRuns
+            || controls().needsManyRuns()
+            || nowNanos - controlRanNanos >= Batch.periodOf(runNanos)
+            || planner.proofs().findAny().isPresent()
+            || isComplete());
+  }
+
+  /** The copies share the processor, so the more there are, the rarer each runs the tests. */
+  private boolean isBatchDue(Copy copy) {
+    return copy.batch.isDue(nowNanos, runNanos * Math.max(1, copies.size() - 1));
+  }
+
   /** Slow tests leave the control time for questions that inject no fault. */
   private void keepControlBusy(Copy control) {
     Optional<Job> job = Optional.empty();
     for (QuestionQueue kind : queues) {
-      if (job.isEmpty() && !control.batch.isDue(nowNanos, runNanos)) {
+      if (job.isEmpty() && !isBatchDue(control)) {
         job = kind.takeWithoutFault(control);
       }
     }
@@ -278,7 +295,7 @@ final class Dispatcher {
 
   /** The tests also run before a copy with a batch ends. */
   private Optional<Job> chooseOrRunTests(Copy copy) {
-    Optional<Job> next = copy.batch.isDue(nowNanos, runNanos) ? Optional.empty() : choose(copy);
+    Optional<Job> next = isBatchDue(copy) ? Optional.empty() : choose(copy);
     return next.filter(job -> !copy.batch.endsBefore(job))
         .or(() -> Optional.of(new Job.RunTests()).filter(any -> !copy.batch.isEmpty()));
   }

@@ -31,6 +31,9 @@ final class FirstLooks<S> {
   private Duration spent = Duration.ZERO;
   private boolean isStopped;
 
+  /** Whether a time limit of the search takes the place of the budget. */
+  private boolean goOnThroughout;
+
   /**
    * Plans them.
    *
@@ -39,11 +42,12 @@ final class FirstLooks<S> {
    */
   FirstLooks(
       Optional<UnaryOperator<List<S>>> share,
-      long most,
+      TablePlan plan,
       Duration budget,
       Function<S, Optional<Call.Request>> writeOf) {
     this.share = share;
-    this.most = most;
+    most = plan.most();
+    goOnThroughout = plan.timeLimit().isPresent();
     this.budget = budget;
     this.writeOf = writeOf;
   }
@@ -127,6 +131,10 @@ final class FirstLooks<S> {
     return spent;
   }
 
+  void keepToBudget() {
+    goOnThroughout = false;
+  }
+
   void stop() {
     isStopped = true;
   }
@@ -136,7 +144,7 @@ final class FirstLooks<S> {
   }
 
   boolean goOnWith(Duration overtime) {
-    return !isStopped && spent.compareTo(budget.plus(overtime)) <= 0;
+    return !isStopped && (goOnThroughout || spent.compareTo(budget.plus(overtime)) <= 0);
   }
 
   /** A suspicion that the table has forgotten is tried again, whatever time is left. */
@@ -146,8 +154,7 @@ final class FirstLooks<S> {
 
   /** Returns how long they will go on, if the rest needs this long. */
   Duration timeLeft(Duration needed, Duration overtime) {
-    return goOnWith(overtime)
-        ? Collections.min(List.of(needed, budget.plus(overtime).minus(spent)))
-        : Duration.ZERO;
+    Duration left = goOnThroughout ? needed : budget.plus(overtime).minus(spent);
+    return goOnWith(overtime) ? Collections.min(List.of(needed, left)) : Duration.ZERO;
   }
 }

@@ -1,8 +1,10 @@
 package dev.ordeal.recovery.table;
 
+import dev.ordeal.environments.RealStack;
 import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.CopyEvent;
 import dev.ordeal.recovery.Patience;
+import dev.ordeal.recovery.flows.Lessons;
 import dev.ordeal.recovery.overlaps.OverlapFate;
 import dev.ordeal.recovery.overlaps.OverlapMap;
 import dev.ordeal.recovery.overlaps.OverlapOrder;
@@ -24,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -102,13 +103,8 @@ final class OverlapQueue implements QuestionQueue {
   /** The copy that takes the first looks. It has had no fault, which could cause an error. */
   private Optional<Copy> overlapper = Optional.empty();
 
-  /**
-   * Plans the overlaps of a search.
-   *
-   * @param share picks those that it tries; empty if it tries none
-   */
-  OverlapQueue(Optional<UnaryOperator<List<Overlap>>> share, long most, Consumer<Command> output) {
-    looks = new FirstLooks<>(share, most, BUDGET, this::writeOf);
+  OverlapQueue(TablePlan plan, RealStack stack, Consumer<Command> output) {
+    looks = new FirstLooks<>(plan.overlaps(stack), plan, BUDGET, this::writeOf);
     this.output = output;
   }
 
@@ -142,6 +138,14 @@ final class OverlapQueue implements QuestionQueue {
   @Override
   public Optional<Job> takeWithoutFault(Copy control) {
     return hasLooks() ? Optional.of(take(control)) : Optional.empty();
+  }
+
+  /** If flows spoil the tests, the cells and the calls wait for the end of the overlaps. */
+  @Override
+  public void use(Lessons lessons) {
+    if (lessons.spoilsTests()) {
+      looks.keepToBudget();
+    }
   }
 
   @Override

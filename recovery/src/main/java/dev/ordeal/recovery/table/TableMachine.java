@@ -103,8 +103,8 @@ public final class TableMachine {
     this.now = now;
     startNanos = now;
     planner = new TablePlanner(plan.recoveryLimit(), this::give);
-    calls = new CallQueue(plan.calls(setup.stack()), plan.most(), plan.recoveryLimit(), this::give);
-    OverlapQueue overlaps = new OverlapQueue(plan.overlaps(setup.stack()), plan.most(), this::give);
+    calls = new CallQueue(plan, setup.stack(), this::give);
+    OverlapQueue overlaps = new OverlapQueue(plan, setup.stack(), this::give);
     queues = List.of(new CellQueue(planner), new FirstStartQueue(planner), calls, overlaps);
     remedies = new Remedies(copies, this::give);
     results = new TableResults(plan, planner, calls, overlaps, copies, commands::add);
@@ -138,10 +138,8 @@ public final class TableMachine {
 
   /** Takes an event and its time, and returns the commands that follow from it. */
   public List<Command> on(Event event, long nanos) {
-    if (plan.timeLimit().isEmpty() || doFlowsJudge()) {
-      List<Job> running = dispatcher().situation().jobs().toList();
-      queues.forEach(kind -> kind.spend(nanos - now, running));
-    }
+    List<Job> running = dispatcher().situation().jobs().toList();
+    queues.forEach(kind -> kind.spend(nanos - now, running));
     now = nanos;
     if (hear(event) && !isFinished) {
       advance();
