@@ -1,5 +1,5 @@
 // A payment provider on HTTPS, with a durable ledger. It honours Idempotency-Key.
-// DELAY holds back the answer to a charge by so many milliseconds, which gives time to show the bug by hand.
+// To see the bug without Ordeal, set DELAY: each charge is then answered that many milliseconds late.
 const fs = require('node:fs');
 const https = require('node:https');
 const {text} = require('node:stream/consumers');

@@ -85,7 +85,8 @@ public interface CallTaps {
     /**
      * Hears that a server sends data that no call is waiting for.
      *
-     * @param beginning that of the last call on the connection, if the taps have seen one
+     * @param beginning the first bytes of the last call on its connection; empty if the taps saw
+     *     none
      */
     default Decision heardPush(Handle call, String caller, byte[] beginning) {
       return Decision.PASS;

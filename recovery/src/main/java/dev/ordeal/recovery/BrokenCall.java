@@ -54,7 +54,7 @@ public record BrokenCall(
    */
   public record Harm(String title, String then, Diagnosis.Symptom symptom) {}
 
-  /** Returns a call of which nothing is known but how often it was broken. */
+  /** Returns the evidence of a call that was broken this often, and has done no harm. */
   public static BrokenCall withoutHarm(WalkStep.BreakCall step, int hits) {
     return new BrokenCall(
         step,

@@ -55,8 +55,8 @@ public final class CallOrder {
   private final Set<Call> seenNames = new HashSet<>();
   private final Set<Role> seenRoles = new HashSet<>();
 
-/** The pairs that have a call with status 429 among their first faults. */
-private final Set<Call.Pair> limited = new HashSet<>();
+  /** The pairs that have a call with status 429 among their first faults. */
+  private final Set<Call.Pair> limited = new HashSet<>();
 
   private final Map<Lane, Integer> places = new HashMap<>();
   private final List<Ranked> ranked = new ArrayList<>();
@@ -217,7 +217,9 @@ private final Set<Call.Pair> limited = new HashSet<>();
     if (entry.hasReply() && CallNames.isOfHttp(call.name())) {
       add(step(CallFault.ANSWER_503, entry, hasNewName ? REPEATS : 0), rank);
       if (hasNewName) {
-        add(step(CallFault.ANSWER_429, entry, REPEATS), limited.add(call.pair()) ? rank : Rank.FURTHER_WRITE);
+        add(
+            step(CallFault.ANSWER_429, entry, REPEATS),
+            limited.add(call.pair()) ? rank : Rank.FURTHER_WRITE);
       }
     }
   }

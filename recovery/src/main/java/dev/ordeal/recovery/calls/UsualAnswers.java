@@ -131,7 +131,7 @@ public final class UsualAnswers {
     return run.requests().stream().filter(each -> each.request().equals(request)).findFirst();
   }
 
-  /** Returns the shortest time from the beginning of one request to that of another. */
+  /** Returns how soon one request has followed another in the latest runs, at the quickest. */
   long quickestNanos(Call.Request from, Call.Request to) {
     return latest.stream()
         .flatMap(run ->

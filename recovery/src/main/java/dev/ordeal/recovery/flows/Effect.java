@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * What has become of a confirmed write, beside the same write of other users.
  *
  * @param field the value that shows it
- * @param words describes that value, and quotes it only if it is a status or a small number
+ * @param words describes that value, and quotes it only if it is a small number or a well-known
+ *     word
  */
 public record Effect(Effect.Kind kind, Field field, String words) {
   /** If the values of one answer disagree, the last kind counts. */
@@ -59,12 +60,20 @@ public record Effect(Effect.Kind kind, Field field, String words) {
           ? new Effect(Kind.TWICE, field, "shows the written value twice")
           : new Effect(Kind.OTHER, field, "shows the written value more often");
     }
-    String name = Secrets.maskedName(field.path());
-    String words =
-        name.equals(field.path()) && isSmall(value) && isSmall(usual)
-            ? "has %s %s in place of %s".formatted(name, value.getFirst(), usual.getFirst())
-            : "lacks its usual " + name;
-    return new Effect(kindOf(field.path(), value, usual, earlier), field, words);
+    return new Effect(
+        kindOf(field.path(), value, usual, earlier), field, describe(field.path(), value, usual));
+  }
+
+  private static String describe(String path, List<String> value, List<String> usual) {
+    String name = Secrets.maskedName(path);
+    if (name.equals(path) && isSmall(value) && isSmall(usual)) {
+      return "has %s %s in place of %s".formatted(name, value.getFirst(), usual.getFirst());
+    } else if (Set.of("", "null").containsAll(value)) {
+      return "has no " + name;
+    }
+    return value.size() == 1 && NOT_YET.matcher(value.getFirst()).matches()
+        ? "still has %s %s".formatted(name, value.getFirst())
+        : "has another %s than usual".formatted(name);
   }
 
   private static Kind kindOf(

@@ -41,8 +41,8 @@ public final class OverlapOrder {
   private OverlapOrder() {}
 
   /**
-   * Returns, for each call, the overlap with its own request with that of another user, and with
-   * later requests of its flow.
+   * Returns the overlaps of each call. Its request may overlap its own copy, the same request of a
+   * second user, or a later request of its flow.
    */
   public static List<Overlap> of(OverlapMap map) {
     OverlapOrder order = new OverlapOrder();

@@ -275,7 +275,6 @@ final class CallQueue implements QuestionQueue {
     }
   }
 
-  
   @Override
   public void spend(long nanos, List<Job> running) {
     if (running.stream()

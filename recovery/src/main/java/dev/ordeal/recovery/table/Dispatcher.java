@@ -257,7 +257,7 @@ final class Dispatcher {
     return copy.job();
   }
 
-  /** One run of slow tests serves as the control of all that has happened since the last. */
+  /** Slow tests run on the control only now and then, unless a verdict waits for them. */
   private boolean isControlDue() {
     return controls().needsRun()
         && (!sparesRuns

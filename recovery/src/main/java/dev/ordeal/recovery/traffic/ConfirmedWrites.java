@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -36,9 +38,7 @@ public final class ConfirmedWrites {
   private final Users users;
   private final Client client;
 
-  /** Two users of each kind who have written before the fault, and show what is usual. */
-  private final Map<ReadBack, List<Receipt>> earlier = new LinkedHashMap<>();
-
+  private final Map<ReadBack, WriteCheck.Earlier> earlier = new LinkedHashMap<>();
   private final Map<FlowRun, Receipt> receipts = new LinkedHashMap<>();
   private List<ReadBack> sent = List.of();
   private int undeleted;
@@ -69,7 +69,10 @@ public final class ConfirmedWrites {
                 .limit(2)
                 .toList();
         if (two.size() == 2) {
-          earlier.put(kind, two);
+          ReadBack.usual(two, client)
+              .ifPresentOrElse(
+                  seen -> earlier.put(kind, new WriteCheck.Earlier(two, seen)),
+                  () -> two.forEach(each -> each.cleanUp(users, client)));
         }
       }
     }
@@ -141,12 +144,15 @@ public final class ConfirmedWrites {
     if (all.isEmpty()) {
       return Optional.empty();
     }
+    Set<String> unsent = new TreeSet<>();
+    kinds.forEach(kind -> unsent.add(kind.write().name().name()));
+    earlier.keySet().forEach(kind -> unsent.remove(kind.write().name().name()));
     WriteCheck check = new WriteCheck(all, earlier, users, client, allowsDoubles);
     WriteCount count = check.await(limit, suspected);
-    earlier.keySet().removeAll(check.withoutUsual());
+    earlier.keySet().removeAll(check.outdated());
     if (count.count().wrong().isEmpty()) {
       Stream.concat(all.stream(), check.laterUsers()).forEach(each -> each.cleanUp(users, client));
     }
-    return Optional.of(count);
+    return Optional.of(count.withUnread(unsent));
   }
 }

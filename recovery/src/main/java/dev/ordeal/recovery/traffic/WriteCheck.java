@@ -26,8 +26,9 @@ import java.util.stream.Stream;
 
 /**
  * Reads back the writes that were confirmed around one fault. A write is lost only if the same
- * write shows for users who have sent it before the fault, and for all who have sent it afterwards.
- * So a record that expires, a list with a limit and a queue with a backlog are not blamed.
+ * write shows for users who have sent it before the fault. Users who send it afterwards must all
+ * see it too, or else all miss it to the end. So a record that expires, a list with a limit and a
+ * queue with a backlog are not blamed.
  */
 final class WriteCheck {
   private static final long SECOND = 1_000_000_000L;
@@ -42,6 +43,13 @@ final class WriteCheck {
 
   private static final int MOST_LATER = 18;
 
+  /**
+   * Two users who have written before the fault. Their reads show what is usual.
+   *
+   * @param atFirst what they read just after their writes
+   */
+  record Earlier(List<Receipt> two, Snapshot atFirst) {}
+
   /** What a user has read. */
   private record Look(Snapshot seen, Effect effect, long beganNanos, long endedNanos) {
     WriteCount.Request request() {
@@ -55,7 +63,7 @@ final class WriteCheck {
   }
 
   private final List<Receipt> receipts;
-  private final Map<ReadBack, List<Receipt>> earlier;
+  private final Map<ReadBack, Earlier> earlier;
   private final Users users;
   private final Client client;
   private final boolean allowsDoubles;
@@ -66,18 +74,22 @@ final class WriteCheck {
   /** The first and the last look of each user. */
   private final Map<Receipt, List<Look>> looks = new HashMap<>();
 
-  private final Set<ReadBack> withoutUsual = new HashSet<>();
-  private final Set<ReadBack> withUnread = new HashSet<>();
-  private boolean isSuspected;
+  /** The kinds whose reads can show no write at present, such as those of a full list. */
+  private final Set<ReadBack> blind = new HashSet<>();
+
+  /** The writes that are neither usual nor missing. */
+  private final Set<Integer> unclear = new HashSet<>();
 
   /**
-   * Prepares the check.
-   *
-   * @param earlier two users of each kind who have written before the fault
+   * The writes that lack an effect which came at once before the fault, and comes for nobody now.
    */
+  private final Set<Integer> stalled = new HashSet<>();
+
+  private boolean isSuspected;
+
   WriteCheck(
       List<Receipt> receipts,
-      Map<ReadBack, List<Receipt>> earlier,
+      Map<ReadBack, Earlier> earlier,
       Users users,
       Client client,
       boolean allowsDoubles) {
@@ -93,9 +105,11 @@ final class WriteCheck {
     }
   }
 
-  /** Returns the kinds whose earlier users no longer see their writes. */
-  Set<ReadBack> withoutUsual() {
-    return withoutUsual;
+  /** Returns the kinds whose earlier users have grown too old for a comparison. */
+  Set<ReadBack> outdated() {
+    Set<ReadBack> kinds = new HashSet<>(blind);
+    kinds.addAll(byKind(ledger.missing()).keySet());
+    return kinds;
   }
 
   Stream<Receipt> laterUsers() {
@@ -128,6 +142,7 @@ final class WriteCheck {
           }
           byKind(ledger.missing()).keySet().forEach(this::addLaterUsers);
         });
+    ledger.lookedUp(List.copyOf(stalled), Optional.empty());
     return count();
   }
 
@@ -146,7 +161,8 @@ final class WriteCheck {
   }
 
   private Optional<Snapshot> usual(ReadBack kind) {
-    return ReadBack.usual(earlier.get(kind), client);
+    List<Receipt> two = earlier.get(kind).two();
+    return ReadBack.usual(two, client).or(() -> ReadBack.usual(two, client));
   }
 
   private Optional<Look> look(Receipt receipt, Snapshot usual) {
@@ -164,18 +180,26 @@ final class WriteCheck {
   private void look(ReadBack kind, List<Integer> ids) {
     Optional<Snapshot> usual = usual(kind);
     if (usual.isEmpty()) {
-      withoutUsual.add(kind);
-      ids.forEach(this::giveUp);
+      blind.add(kind);
+      ids.stream().filter(id -> looks.containsKey(receipts.get(id))).forEach(unclear::add);
+      ids.forEach(ledger::forget);
       return;
     }
     List<Receipt> others = later.getOrDefault(kind, List.of());
     List<Look> ofLater = others.stream().flatMap(each -> look(each, usual.get()).stream()).toList();
     for (int id : ids) {
       Optional<Look> look = look(receipts.get(id), usual.get());
+      // A read that fails once does not undo what the earlier ones have shown.
+      if (look.isEmpty() && looks.containsKey(receipts.get(id))) {
+        continue;
+      }
       switch (look.map(each -> each.effect().kind()).orElse(Effect.Kind.OTHER)) {
         case ONCE -> ledger.found(id, 1);
         case TWICE -> ledger.found(id, allowsDoubles || isDoubled(kind, receipts.get(id)) ? 2 : 1);
-        case OTHER -> giveUp(id);
+        case OTHER -> {
+          unclear.add(id);
+          ledger.forget(id);
+        }
         case MISSING -> missed(id, look.orElseThrow(), usual.get(), ofLater);
       }
     }
@@ -194,48 +218,52 @@ final class WriteCheck {
     Look first = looks.get(receipt).getFirst();
     if (!ofLater.isEmpty()
         && receipt.kind().mayBeOnOtherPage(look.effect(), first.seen(), ofLater.getLast().seen())) {
-      giveUp(id);
+      blind.add(receipt.kind());
+      ledger.forget(id);
       return;
     }
     Order.Field field = look.effect().field();
-    boolean doOthersShow =
-        ofLater.size() >= LEAST_LATER
-            && ofLater.stream()
-                .allMatch(each -> each.seen().value(field).equals(usual.value(field)));
+    long showing =
+        ofLater.stream()
+            .filter(each -> each.seen().value(field).equals(usual.value(field)))
+            .count();
+    boolean hasControl = ofLater.size() >= LEAST_LATER;
+    stalled.remove(id);
+    if (hasControl
+        && showing == 0
+        && earlier.get(receipt.kind()).atFirst().value(field).equals(usual.value(field))) {
+      stalled.add(id);
+    }
     ledger.lookedUp(
-        List.of(id), Optional.of("later writes do not show either").filter(any -> !doOthersShow));
+        List.of(id),
+        Optional.of("later writes do not all show")
+            .filter(any -> !hasControl || showing < ofLater.size()));
   }
 
-  private void giveUp(int id) {
-    ledger.forget(id);
-    withUnread.add(receipts.get(id).kind());
+  /**
+   * Names the writes of which some were not read back. A blind read does not count if another sees.
+   */
+  private List<String> unread() {
+    Map<String, Boolean> isUnread = new TreeMap<>();
+    receipts.forEach(
+        each -> isUnread.merge(nameOf(each), blind.contains(each.kind()), Boolean::logicalAnd));
+    Stream.concat(unclear.stream(), ledger.missing().stream())
+        .forEach(id -> isUnread.put(nameOf(receipts.get(id)), true));
+    return isUnread.keySet().stream().filter(isUnread::get).toList();
+  }
+
+  private static String nameOf(Receipt receipt) {
+    return receipt.kind().write().name().name();
   }
 
   private WriteCount count() {
     ItemLedger.Count count =
         ledger.count(
             allowsDoubles ? OptionalInt.empty() : OptionalInt.of(1), client.now() - beganNanos);
-    Set<ReadBack> doubtful = new HashSet<>(withUnread);
-    doubtful.addAll(byKind(ledger.missing()).keySet());
-    // The same write may be read back in several ways, and one is enough.
-    List<String> unread =
-        receipts.stream()
-            .map(Receipt::kind)
-            .collect(
-                Collectors.toMap(
-                    kind -> kind.write().name().name(),
-                    doubtful::contains,
-                    Boolean::logicalAnd,
-                    TreeMap::new))
-            .entrySet()
-            .stream()
-            .filter(Map.Entry::getValue)
-            .map(Map.Entry::getKey)
-            .toList();
     return new WriteCount(
         count,
         receipts.size(),
-        unread,
+        unread(),
         count.wrong().stream().findFirst().map(id -> example(receipts.get(id))).orElse(List.of()));
   }
 
@@ -258,7 +286,7 @@ final class WriteCheck {
     FlowRun.Taken write = receipt.write();
     long fromNanos = write.request().last().beganNanos();
     return new WriteCount.Request(
-        write.step().name().name(),
+        nameOf(receipt),
         "got " + write.answer().orElseThrow().status(),
         fromNanos,
         fromNanos + write.nanos(),

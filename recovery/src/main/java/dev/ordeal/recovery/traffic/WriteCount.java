@@ -2,8 +2,10 @@ package dev.ordeal.recovery.traffic;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.recovery.ItemLedger;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What has become of the writes that were confirmed around a fault.
@@ -18,6 +20,11 @@ public record WriteCount(
   /** A request with what its answer has shown. */
   public record Request(
       String name, String answer, long beganNanos, long endedNanos, boolean isWrong) {}
+
+  WriteCount withUnread(Collection<String> names) {
+    return new WriteCount(
+        count, confirmed, Stream.concat(unread.stream(), names.stream()).toList(), example);
+  }
 
   public boolean isLoss() {
     return !count.lost().isEmpty();

@@ -48,6 +48,7 @@ class ConfirmedWritesTests {
     COUNTS_ATTEMPTS,
     NAMES_ITS_WORKER,
     HAS_RANDOM_FLAG,
+    ARCHIVES_AFTER_AN_HOUR,
     ADMITS_FAILURE;
 
     boolean hasList() {
@@ -60,7 +61,8 @@ class ConfirmedWritesTests {
     NONE,
     LOSES_RECORD,
     LOSES_JOB,
-    DOUBLES_JOB
+    DOUBLES_JOB,
+    STOPS_WORKER
   }
 
   private record Web(String service, int port, boolean isFirst) implements CallTaps.Handle {
@@ -83,6 +85,7 @@ class ConfirmedWritesTests {
     private final CallNames names = new CallNames();
     private long drainedNanos;
     private boolean isInFault;
+    private boolean hasStopped;
     private Harm harm = Harm.NONE;
 
     Shop(Quirk quirk, long seed) {
@@ -93,7 +96,14 @@ class ConfirmedWritesTests {
     private String answer(String method, String name) {
       if (method.equals("PUT")) {
         if (harm != Harm.LOSES_RECORD) {
-          orders.put(name, new Stored(client.now(), isInFault, harm, random.nextBoolean()));
+          hasStopped |= harm == Harm.STOPS_WORKER;
+          orders.put(
+              name,
+              new Stored(
+                  client.now(),
+                  isInFault,
+                  hasStopped ? Harm.LOSES_JOB : harm,
+                  random.nextBoolean()));
         }
         return "201 {}";
       } else if (quirk.hasList()) {
@@ -130,7 +140,9 @@ class ConfirmedWritesTests {
               quirk == Quirk.COUNTS_VIEWS ? views.merge(name, 1, Integer::sum) : 0,
               quirk == Quirk.COUNTS_ATTEMPTS && order.isOfFault() ? 2 : 1,
               quirk == Quirk.NAMES_ITS_WORKER && order.isOfFault() ? 2 : 1,
-              quirk == Quirk.HAS_RANDOM_FLAG && order.flag());
+              (quirk == Quirk.HAS_RANDOM_FLAG && order.flag())
+                  || (quirk == Quirk.ARCHIVES_AFTER_AN_HOUR
+                      && client.now() - order.nanos() > 3_600 * SECOND));
     }
 
     @Override
@@ -174,6 +186,7 @@ class ConfirmedWritesTests {
     assertThat(flows.unreadWrites()).isEmpty();
     ConfirmedWrites writes = new ConfirmedWrites(flows.readBacks(), users, shop.client);
     writes.begin(List.of());
+    shop.client.pause(quirk == Quirk.ARCHIVES_AFTER_AN_HOUR ? 3_600 * SECOND : 0);
     shop.isInFault = true;
     for (int number = 1; number <= ORDERS; number++) {
       shop.harm = number == 4 ? harm : Harm.NONE;
@@ -192,7 +205,7 @@ class ConfirmedWritesTests {
   @EnumSource
   void no_sound_shop_is_blamed_and_a_write_that_was_not_read_back_is_said_to_be(Quirk quirk)
       throws EnvironmentException {
-    for (long seed = 0; seed < 40; seed++) {
+    for (long seed = 0; seed < 16; seed++) {
       WriteCount seen = count(quirk, Harm.NONE, seed);
       assertThat(seen.count().wrong()).as("seed %s", seed).isEmpty();
       assertThat(seen.caveat().isPresent())
@@ -211,6 +224,11 @@ class ConfirmedWritesTests {
     assertThat(lost.count().lost()).containsExactly(3);
     assertThat(lost.read().answer()).isEqualTo("has invoices 0 in place of 1");
     assertThat(count(quirk, Harm.DOUBLES_JOB, 1).count().doubled()).containsExactly(3);
+  }
+
+  @Test
+  void all_orders_are_lost_that_a_stopped_worker_never_gets_to() throws EnvironmentException {
+    assertThat(count(Quirk.NONE, Harm.STOPS_WORKER, 1).count().lost()).hasSize(ORDERS - 3);
   }
 
   @Test

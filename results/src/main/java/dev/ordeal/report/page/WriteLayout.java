@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,11 +26,18 @@ final class WriteLayout {
       to = Math.max(to, from + 1);
     }
 
-    static Span of(Request request) {
+    /**
+     * A read that shows the same as the one before it gets a short label, so that all fit on a
+     * page.
+     */
+    static Span of(List<Request> user, int index) {
+      Request request = user.get(index);
+      boolean repeats = index > 1 && user.get(index - 1).answer().equals(request.answer());
       return new Span(
           request.fromMillis(),
           request.toMillis(),
-          (request.isWrong() ? "✗ " : "") + request.name() + ": " + request.answer());
+          (request.isWrong() ? "✗ " : "")
+              + (repeats ? "again" : request.name() + ": " + request.answer()));
     }
   }
 
@@ -47,7 +55,10 @@ final class WriteLayout {
 
   static Diagram of(WriteHistory history) {
     Span fault = new Span(0, history.faultMillis(), history.fault());
-    Stream<Span> requests = history.users().stream().flatMap(List::stream).map(Span::of);
+    Stream<Span> requests =
+        history.users().stream()
+            .flatMap(
+                user -> IntStream.range(0, user.size()).mapToObj(index -> Span.of(user, index)));
     return new WriteLayout(Stream.concat(Stream.of(fault), requests).toList())
         .arrange(history.users(), fault);
   }
@@ -63,10 +74,10 @@ final class WriteLayout {
     for (List<Request> user : users) {
       double y = 6 + lanes.size() * LANE;
       lanes.add(new Diagram.Lane("user " + (lanes.size() + 1), "", y));
-      for (Request request : user) {
-        Span span = Span.of(request);
+      for (int index = 0; index < user.size(); index++) {
+        Span span = Span.of(user, index);
         double x = places.get(span.from);
-        String tone = request.isWrong() ? "error" : "ok";
+        String tone = user.get(index).isWrong() ? "error" : "ok";
         bars.add(
             new Diagram.Bar(
                 tone,
