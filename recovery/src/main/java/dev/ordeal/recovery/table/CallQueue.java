@@ -326,7 +326,8 @@ final class CallQueue implements QuestionQueue {
     return looks.evidence(
         "a broken call in",
         questions.stream()
-            .filter(each -> each.hasBegun() && attempt(each, Set.of()).wasBroken())
+            .filter(each ->
+                each.hasBegun() && CallAttempts.of(each, stepOf(each), Set.of()).wasBroken())
             .map(CallQueue::stepOf)
             .toList(),
         unblocked().map(CallQueue::stepOf));
@@ -573,7 +574,9 @@ final class CallQueue implements QuestionQueue {
             .collect(
                 Collectors.groupingBy(
                     each -> stepOf(each).call(),
-                    Collectors.mapping(each -> attempt(each, blocked), Collectors.toList())));
+                    Collectors.mapping(
+                        each -> CallAttempts.of(each, stepOf(each), blocked),
+                        Collectors.toList())));
     return entries.orElse(List.of()).stream()
         .map(entry ->
             new CallRow(
@@ -585,45 +588,5 @@ final class CallQueue implements QuestionQueue {
                     List.of())
                 .with(byCall.getOrDefault(entry.call(), List.of())))
         .toList();
-  }
-
-  /** Another call of a blocked pair accounts for what its batch was suspected of. */
-  private static CallRow.Attempt attempt(Question call, Set<String> blocked) {
-    CallFault way = stepOf(call).way();
-    Optional<String> suspicion =
-        call.report(Kind.SHARED)
-            .filter(look -> !look.isPass())
-            .flatMap(Report::finding)
-            .map(Diagnosis::title)
-            .or(call::evidence);
-    if (call.answer().isEmpty()) {
-      suspicion =
-          suspicion.or(() ->
-              call.forgottenSuspicion().filter(any -> !blocked.contains(call.fault().target())));
-      return new CallRow.Attempt(
-          way,
-          suspicion.isPresent() ? CallRow.State.SUSPECTED : CallRow.State.LEFT_OUT,
-          suspicion.orElse(""));
-    }
-    RecoveryResult result = call.answer().get().result();
-    Optional<String> finding = call.answer().get().trial().finding().map(Diagnosis::title);
-    if (result.outcome().isFailure()) {
-      return new CallRow.Attempt(way, CallRow.State.FAILED, finding.orElseThrow());
-    } else if (!result.outcome().isPass()) {
-      String which =
-          result.otherCause() == OtherCause.LEFTOVERS ? "" : stepOf(call).call().words() + ". ";
-      return new CallRow.Attempt(way, CallRow.State.UNCLEAR, which + result.words());
-    } else if (result.details().brokenCalls() == 0) {
-      return new CallRow.Attempt(way, CallRow.State.NOT_MET, "");
-    } else if (finding.isPresent()) {
-      return new CallRow.Attempt(way, CallRow.State.WARNING, finding.get());
-    } else if (suspicion.isPresent()
-        && call.report(Kind.ALONE).isPresent()
-        // A first look is too brief for a caller that backs off.
-        && call.report(Kind.SHARED).filter(look -> look.outcome() == Outcome.BROKEN).isEmpty()) {
-      return new CallRow.Attempt(way, CallRow.State.NOT_CONFIRMED, suspicion.get());
-    }
-    return new CallRow.Attempt(
-        way, result.passedInFault() ? CallRow.State.HANDLED : CallRow.State.RECOVERED, "");
   }
 }
