@@ -8,7 +8,6 @@ import dev.ordeal.recovery.calls.RecordedRun;
 import dev.ordeal.recovery.flows.Client;
 import dev.ordeal.recovery.flows.Effect;
 import dev.ordeal.recovery.flows.ReadBack;
-import dev.ordeal.recovery.flows.Step;
 import dev.ordeal.recovery.flows.Users;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.Diagnosis;
@@ -170,7 +169,7 @@ final class SecondTries {
     Optional<Effect> effect = Optional.empty();
     if (all.size() == 3) {
       // A second job may run later than the first.
-      plain.pause(kind.reads().stream().anyMatch(Step::waits) ? SECOND : 0);
+      plain.pause(kind.isAwaited() ? SECOND : 0);
       effect =
           ReadBack.usual(all.subList(1, 3), plain)
               .flatMap(usual -> all.getFirst().read(plain).map(seen -> kind.effectIn(seen, usual)));

@@ -107,8 +107,7 @@ public final class FlowTrials {
                     each.getKey())
                     .stream())
             .sorted(
-                Comparator.comparing(
-                        (ReadBack each) -> each.reads().stream().noneMatch(Step::waits))
+                Comparator.comparing((ReadBack each) -> !each.isAwaited())
                     .thenComparingInt(each -> each.flow().steps().size()))
             .toList();
     List<ReadBack> kept = new ArrayList<>();

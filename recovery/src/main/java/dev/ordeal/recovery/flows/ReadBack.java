@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A write of a flow, with the reads that show its effect for good. Immutable. */
@@ -57,36 +58,61 @@ public final class ReadBack {
   private final Step write;
   private final List<Step> reads;
 
+  /** The number of the step after which a user waits until its write is read back. */
+  private final int pause;
+
   /** The values that the write changes, as they are without it. */
   private final Map<Field, List<String>> changed = new HashMap<>();
 
   /** What the fields of each name have held before the write had its effect. */
   private final Map<String, Set<String>> earlier = new HashMap<>();
 
-  private ReadBack(Flow whole, Step write, List<Step> reads) {
+  /** The status that each read gets after the write. */
+  private final Map<Call.Request, Integer> statuses = new HashMap<>();
+
+  private ReadBack(Flow whole, Step write, List<Step> reads, int pause) {
     this.write = write;
     this.reads = reads;
+    this.pause = pause;
     int last =
         whole.steps().stream()
             .filter(each -> each.recorded().namesDeletion())
             .mapToInt(Step::number)
-            .reduce(reads.getLast().number(), Math::max);
+            .reduce(pause, Math::max);
     flow = whole.with(whole.steps().stream().filter(each -> each.number() <= last).toList());
   }
 
-  /** Returns a write with the reads that follow it at once in its flow, before it is measured. */
+  /**
+   * Returns a write with the reads that may show it, before that is measured. These are the reads
+   * that follow it at once, or else any of its flow that name a record which exists by then.
+   */
   static Optional<ReadBack> candidate(Flow flow, int number) {
     List<Step> rest = flow.steps().stream().dropWhile(each -> each.number() != number).toList();
+    Predicate<Step> canRead =
+        step -> step.isRead() && step.uses().allMatch(each -> each.step() <= number);
+    List<Step> next =
+        rest.stream().skip(1).takeWhile(Step::isRead).filter(canRead).limit(MOST_READS).toList();
+    Set<String> names = new HashSet<>();
     List<Step> reads =
-        rest.stream()
-            .skip(1)
-            .takeWhile(Step::isRead)
-            .filter(read -> read.uses().allMatch(each -> each.step() <= number))
-            .limit(MOST_READS)
-            .toList();
-    return reads.isEmpty() || rest.getFirst().isRead()
+        !next.isEmpty()
+            ? next
+            : flow.steps().stream()
+                .filter(
+                    canRead.and(step -> !step.isRefused() && step.subjects().findAny().isPresent()))
+                .sorted(Comparator.comparingInt(step -> Math.abs(step.number() - number)))
+                .filter(step -> names.add(step.name().name()))
+                .limit(MOST_READS)
+                .toList();
+    return reads.isEmpty() || rest.isEmpty()
         ? Optional.empty()
-        : Optional.of(new ReadBack(flow, rest.getFirst(), reads));
+        : Optional.of(
+            new ReadBack(
+                flow, rest.getFirst(), reads, next.isEmpty() ? number : next.getLast().number()));
+  }
+
+  /** Returns whether the tests themselves wait for the effect of the write. */
+  public boolean isAwaited() {
+    return pause > write.number() && reads.stream().anyMatch(Step::waits);
   }
 
   /** Returns the steps of a user, up to the reads or else up to the last deletion. */
@@ -98,20 +124,21 @@ public final class ReadBack {
     return write;
   }
 
-  public List<Step> reads() {
+  List<Step> reads() {
     return reads;
   }
 
   /** Returns whether a step only serves to delete the user's records. */
   public boolean isAfterReads(Step step) {
-    return step.number() > reads.getLast().number();
+    return step.number() > pause;
   }
 
   /** Returns its write, and the steps without which its reads would fail. */
   Stream<Step> shownWrites() {
     Set<Integer> needed = new HashSet<>(Set.of(write.number()));
+    reads.stream().flatMap(Step::uses).map(Variable::step).forEach(needed::add);
     for (Step step : flow.steps().reversed()) {
-      if (reads.contains(step) || needed.contains(step.number())) {
+      if (needed.contains(step.number())) {
         step.uses().map(Variable::step).forEach(needed::add);
       }
     }
@@ -139,7 +166,8 @@ public final class ReadBack {
   }
 
   private ReadBack measured(Change one, Change other) {
-    ReadBack known = new ReadBack(flow, write, reads);
+    ReadBack known = new ReadBack(flow, write, reads, pause);
+    one.after.answers().forEach((read, answer) -> known.statuses.put(read, answer.status()));
     one.after
         .common(other.after)
         .values()
@@ -225,9 +253,8 @@ public final class ReadBack {
    * Returns whether the reads show the write at all. A record may expire, or leave a list's page.
    */
   private boolean isShownIn(Snapshot seen) {
-    return reads.stream()
-            .allMatch(read ->
-                seen.answers().get(read.name()).status() == read.expected().recorded().status())
+    return statuses.keySet().stream()
+            .allMatch(read -> seen.answers().get(read).status() == statuses.get(read))
         && changed.entrySet().stream()
             .anyMatch(each ->
                 !seen.value(each.getKey()).isEmpty()

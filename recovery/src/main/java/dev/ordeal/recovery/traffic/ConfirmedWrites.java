@@ -105,23 +105,33 @@ public final class ConfirmedWrites {
 
   /** Hears that a user has ended a step, and returns whether it may take the next. */
   synchronized boolean heard(FlowRun user) {
+    sent.stream()
+        .filter(kind -> kind.flow().equals(user.flow()))
+        .findFirst()
+        .flatMap(kind -> kind.receiptOf(user))
+        .ifPresent(confirmed -> receipts.put(user, confirmed));
     Receipt receipt = receipts.get(user);
-    if (receipt == null) {
-      sent.stream()
-          .filter(kind -> kind.flow().equals(user.flow()))
-          .findFirst()
-          .flatMap(kind -> kind.receiptOf(user))
-          .ifPresent(confirmed -> receipts.put(user, confirmed));
-      return true;
-    } else if (user.next().filter(receipt.kind()::isAfterReads).isEmpty()) {
+    if (receipt == null || user.next().filter(receipt.kind()::isAfterReads).isEmpty()) {
       return true;
     }
-    boolean hasSeenWrite = user.taken().stream().allMatch(each -> each.fit() == Fit.USUAL);
-    return hasSeenWrite && ++undeleted > MOST_UNDELETED && receipts.remove(user, receipt);
+    boolean wasUsual = user.taken().stream().allMatch(each -> each.fit() == Fit.USUAL);
+    return isKeeping()
+        && wasUsual
+        && ++undeleted > MOST_UNDELETED
+        && receipts.remove(user, receipt);
+  }
+
+  /**
+   * The receipts stay until the next fault, so that their users do not go on to delete the records.
+   */
+  private synchronized List<Receipt> stopKeeping() {
+    List<Receipt> all = receipts();
+    sent = List.of();
+    return all;
   }
 
   private synchronized List<Receipt> receipts() {
-    return List.copyOf(receipts.values());
+    return isKeeping() ? List.copyOf(receipts.values()) : List.of();
   }
 
   /** Looks once, while the stack may still be broken. Only a write that is done twice can show. */
@@ -139,8 +149,7 @@ public final class ConfirmedWrites {
    */
   Optional<WriteCount> count(
       Duration limit, boolean allowsDoubles, Consumer<WriteCount> suspected) {
-    List<Receipt> all = receipts();
-    send(List.of());
+    List<Receipt> all = stopKeeping();
     if (all.isEmpty()) {
       return Optional.empty();
     }

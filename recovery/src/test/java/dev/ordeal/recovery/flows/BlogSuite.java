@@ -124,6 +124,10 @@ final class BlogSuite {
     call("POST " + path.replace("posts", "likes"), newUser(), Map.of(), 201);
   }
 
+  void editsAPostUnseen() {
+    call("PATCH " + publish(admin()), admin(), Map.of("title", unique()), 200);
+  }
+
   void deletesAPost() {
     String token = newUser();
     String path = publish(token);

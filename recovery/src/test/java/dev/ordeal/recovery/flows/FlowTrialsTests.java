@@ -181,6 +181,14 @@ class FlowTrialsTests {
   }
 
   @Test
+  void a_write_that_no_read_follows_is_read_back_by_an_earlier_read_of_its_record() {
+    Flows flows = Learned.from(1, 0, List.of(BlogSuite::editsAPostUnseen)).flows();
+    assertThat(flows.readBacks())
+        .extracting(each -> each.write().name().name())
+        .containsExactly("POST /posts", "PATCH /posts/*");
+  }
+
+  @Test
   void a_second_user_has_its_own_account_and_shares_the_record() {
     Flows flows = Learned.from(1, 0, List.of(BlogSuite::likesThePostOfAnother)).flows();
     Call.Request like = new Call.Request("POST /likes/*", 1);

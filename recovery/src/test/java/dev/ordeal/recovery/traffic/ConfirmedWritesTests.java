@@ -19,10 +19,12 @@ import dev.ordeal.recovery.flows.Users;
 import dev.ordeal.runner.cells.TrafficMode;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,7 +51,9 @@ class ConfirmedWritesTests {
     NAMES_ITS_WORKER,
     HAS_RANDOM_FLAG,
     ARCHIVES_AFTER_AN_HOUR,
-    ADMITS_FAILURE;
+    ADMITS_FAILURE,
+    /** Its tests read an order, pay for it, and delete it. */
+    DELETES_ORDERS;
 
     boolean hasList() {
       return compareTo(SHOWS_NEWEST_OF_LIST) >= 0 && compareTo(SHOWS_WHOLE_LIST) <= 0;
@@ -83,6 +87,7 @@ class ConfirmedWritesTests {
     private final Map<String, Stored> orders = new LinkedHashMap<>();
     private final Map<String, Integer> views = new HashMap<>();
     private final CallNames names = new CallNames();
+    private final Set<String> paid = new HashSet<>();
     private long drainedNanos;
     private boolean isInFault;
     private boolean hasStopped;
@@ -106,6 +111,11 @@ class ConfirmedWritesTests {
                   random.nextBoolean()));
         }
         return "201 {}";
+      } else if (method.equals("PATCH")) {
+        paid.add(name);
+        return "200 {}";
+      } else if (method.equals("DELETE")) {
+        return orders.remove(name) == null ? "404 {}" : "200 {}";
       } else if (quirk.hasList()) {
         return "200 " + page().map("{\"name\":\"%s\"}"::formatted).toList();
       }
@@ -140,7 +150,8 @@ class ConfirmedWritesTests {
               quirk == Quirk.COUNTS_VIEWS ? views.merge(name, 1, Integer::sum) : 0,
               quirk == Quirk.COUNTS_ATTEMPTS && order.isOfFault() ? 2 : 1,
               quirk == Quirk.NAMES_ITS_WORKER && order.isOfFault() ? 2 : 1,
-              (quirk == Quirk.HAS_RANDOM_FLAG && order.flag())
+              paid.contains(name)
+                  || (quirk == Quirk.HAS_RANDOM_FLAG && order.flag())
                   || (quirk == Quirk.ARCHIVES_AFTER_AN_HOUR
                       && client.now() - order.nanos() > 3_600 * SECOND));
     }
@@ -163,7 +174,13 @@ class ConfirmedWritesTests {
     private RecordedRun runTests() {
       RecordedRun run = new RecordedRun(names, Optional.empty(), () -> 0);
       String path = "/orders/" + random.nextInt(10_000_000, 99_999_999);
-      for (String line : List.of("PUT " + path, "GET " + (quirk.hasList() ? "/orders" : path))) {
+      List<String> lines =
+          List.of(
+              "PUT " + path,
+              "GET " + (quirk.hasList() ? "/orders" : path),
+              "PATCH " + path,
+              "DELETE " + path);
+      for (String line : lines.subList(0, quirk == Quirk.DELETES_ORDERS ? 4 : 2)) {
         byte[] request = (line + " HTTP/1.1\r\n\r\n").getBytes(ISO_8859_1);
         CallTaps.Observer tap =
             run.heard(new Web("web", 80, true), Optional.empty(), request).observer();
@@ -191,14 +208,21 @@ class ConfirmedWritesTests {
     for (int number = 1; number <= ORDERS; number++) {
       shop.harm = number == 4 ? harm : Harm.NONE;
       FlowRun user = users.begin(writes.nextFlow().orElseThrow());
-      user.take(shop.client);
-      writes.heard(user);
+      do {
+        user.take(shop.client);
+      } while (writes.heard(user) && user.next().isPresent());
       shop.client.pause(2 * SECOND);
     }
     shop.isInFault = false;
     shop.client.pause(30 * SECOND);
     shop.drainedNanos = shop.client.now() + 60 * SECOND;
-    return writes.count(LIMIT, /* allowsDoubles= */ false, suspected -> {}).orElseThrow();
+    WriteCount count =
+        writes.count(LIMIT, /* allowsDoubles= */ false, suspected -> {}).orElseThrow();
+    if (quirk == Quirk.DELETES_ORDERS) {
+      assertThat(count.count().finished()).isEqualTo(ORDERS);
+      assertThat(shop.orders.values()).noneMatch(Shop.Stored::isOfFault);
+    }
+    return count;
   }
 
   @ParameterizedTest
