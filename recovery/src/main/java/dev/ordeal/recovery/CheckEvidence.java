@@ -1,6 +1,5 @@
 package dev.ordeal.recovery;
 
-import dev.ordeal.recovery.traffic.WriteCount;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.runner.cells.RecoveryResult;
 import java.util.List;

@@ -7,7 +7,6 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestSuite;
-import dev.ordeal.recovery.traffic.WriteCount;
 import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.Diagnosis.Line;

@@ -1,7 +1,6 @@
 package dev.ordeal.recovery;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.recovery.traffic.WriteCount;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.RecoveryResult.OtherCause;

@@ -1,5 +1,6 @@
 package dev.ordeal.recovery.traffic;
 
+import dev.ordeal.recovery.WriteCount;
 import dev.ordeal.recovery.flows.Client;
 import dev.ordeal.recovery.flows.Fit;
 import dev.ordeal.recovery.flows.Flow;

@@ -4,6 +4,7 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.recovery.Outcomes;
 import dev.ordeal.recovery.RunningCopy;
 import dev.ordeal.recovery.TrafficNote;
+import dev.ordeal.recovery.WriteCount;
 import dev.ordeal.recovery.calls.Exchange;
 import dev.ordeal.recovery.calls.RecordedRun;
 import dev.ordeal.recovery.calls.Resender;

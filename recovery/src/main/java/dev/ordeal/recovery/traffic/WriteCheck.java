@@ -1,6 +1,7 @@
 package dev.ordeal.recovery.traffic;
 
 import dev.ordeal.recovery.ItemLedger;
+import dev.ordeal.recovery.WriteCount;
 import dev.ordeal.recovery.flows.Client;
 import dev.ordeal.recovery.flows.Effect;
 import dev.ordeal.recovery.flows.FlowRun;

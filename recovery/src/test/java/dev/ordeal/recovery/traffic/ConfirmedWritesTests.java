@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.environments.CallTaps;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.RequestSender;
+import dev.ordeal.recovery.WriteCount;
 import dev.ordeal.recovery.calls.CallNames;
 import dev.ordeal.recovery.calls.RecordedRun;
 import dev.ordeal.recovery.calls.Resender;

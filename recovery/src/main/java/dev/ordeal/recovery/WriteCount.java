@@ -1,7 +1,6 @@
-package dev.ordeal.recovery.traffic;
+package dev.ordeal.recovery;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.recovery.ItemLedger;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +20,7 @@ public record WriteCount(
   public record Request(
       String name, String answer, long beganNanos, long endedNanos, boolean isWrong) {}
 
-  WriteCount withUnread(Collection<String> names) {
+  public WriteCount withUnread(Collection<String> names) {
     return new WriteCount(
         count, confirmed, Stream.concat(unread.stream(), names.stream()).toList(), example);
   }
