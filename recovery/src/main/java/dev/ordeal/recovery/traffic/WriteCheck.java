@@ -104,6 +104,7 @@ final class WriteCheck {
       ledger.written(id);
       ledger.accepted(id, receipts.get(id).write().request().last().beganNanos());
     }
+    ledger.lookedUp(ledger.missing(), Optional.of("it has not been read yet"));
   }
 
   /** Returns the kinds whose earlier users have grown too old for a comparison. */
