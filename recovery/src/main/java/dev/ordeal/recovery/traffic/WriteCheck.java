@@ -122,7 +122,7 @@ final class WriteCheck {
   WriteCount lookOnce() {
     byKind(ledger.missing())
         .forEach((kind, ids) -> {
-          if (client.now() - beganNanos < BRIEF_NANOS) {
+          if (blind.isEmpty() || client.now() - beganNanos < BRIEF_NANOS) {
             look(kind, ids);
           }
         });
