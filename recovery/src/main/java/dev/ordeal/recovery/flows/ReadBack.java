@@ -39,7 +39,7 @@ public final class ReadBack {
       return write;
     }
 
-    /** Sends the reads, and returns what they show unless one of them fails. */
+    /** Sends the reads and returns their snapshot. The result is empty if any read fails. */
     public Optional<Snapshot> read(Client client) {
       return kind.read(values, client);
     }
@@ -218,7 +218,7 @@ public final class ReadBack {
     return receipt.read(client).flatMap(one -> receipt.read(client).map(one::common));
   }
 
-  /** Returns what two users of one kind both read now, unless that lacks their writes. */
+  /** Returns the values that two users both read now, or nothing if their writes do not show. */
   public static Optional<Snapshot> usual(List<Receipt> two, Client client) {
     return steady(two.getFirst(), client)
         .flatMap(one -> two.getLast().read(client).map(one::common))

@@ -58,7 +58,7 @@ public record Snapshot(Map<Field, List<String>> values, Map<Call.Request, Answer
     return values.getOrDefault(field, List.of());
   }
 
-  /** Returns it without the values that another has not. */
+  /** Returns this snapshot with only the values that the other snapshot shares. */
   public Snapshot common(Snapshot other) {
     Map<Field, List<String>> both = new LinkedHashMap<>(values);
     both.entrySet().retainAll(other.values.entrySet());

@@ -315,9 +315,8 @@ final class Dispatcher {
         .min(Comparator.comparing(Offer::rank))
         .filter(best -> best.rank().compareTo(Rank.REPEAT) <= 0 || !needsRoom(copy, urgent))
         .map(best -> best.job().get())
-        // Every verdict needs the check that the tests can fail. That check ends its copy, so a
-        // copy
-        // that has no other job, or must make room, takes it.
+        // Every verdict needs the check that the tests can fail. That check ends its copy,
+        // so it goes to a copy that has no other job or must make room.
         .or(() -> Optional.of(new Job.StopAll()).filter(any -> awaitsStopAll()));
   }
 

@@ -43,7 +43,7 @@ final class OverlapQueue implements QuestionQueue {
           .formatted(
               target(),
               step.isTwin()
-                  ? (step.isOfAnotherUser() ? "that of another user" : "its copy")
+                  ? (step.isOfAnotherUser() ? "the same request from another user" : "its copy")
                   : step.until().words());
     }
 

@@ -260,7 +260,7 @@ public final class TableMachine {
 
   /**
    * Returns whether a copy must stay idle until the machine has been measured. Slow tests run on
-   * only one copy at a time, so their load must not count as that of each copy.
+   * only one copy at a time, so a measurement during a run would overstate what a copy needs.
    */
   private boolean awaitsMeasurement(Copy copy) {
     return present.isMeasuring

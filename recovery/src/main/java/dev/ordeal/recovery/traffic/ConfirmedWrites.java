@@ -28,7 +28,7 @@ public final class ConfirmedWrites {
   private static final int MOST = 1_000;
 
   /**
-   * Tests that delete their records may not bear many more, so further users delete theirs at once.
+   * The most records kept for reading back if the tests delete their own. More could break them.
    */
   private static final int MOST_UNDELETED = 16;
 

@@ -45,9 +45,9 @@ final class WriteCheck {
   private static final int MOST_LATER = 18;
 
   /**
-   * Two users who have written before the fault. Their reads show what is usual.
+   * The baseline for a kind of write: two users who sent it before the fault.
    *
-   * @param atFirst what they read just after their writes
+   * @param atFirst the values that both users read right after writing
    */
   record Earlier(List<Receipt> two, Snapshot atFirst) {}
 
@@ -82,7 +82,8 @@ final class WriteCheck {
   private final Set<Integer> unclear = new HashSet<>();
 
   /**
-   * The writes that lack an effect which came at once before the fault, and comes for nobody now.
+   * The writes that a stalled worker has left undone. Their effect was immediate before the fault,
+   * and no later write has it either.
    */
   private final Set<Integer> stalled = new HashSet<>();
 
@@ -243,7 +244,8 @@ final class WriteCheck {
   }
 
   /**
-   * Names the writes of which some were not read back. A blind read does not count if another sees.
+   * Names the writes that could not all be read back. A read that cannot show a write, such as a
+   * full list, is ignored if another read covers the same write.
    */
   private List<String> unread() {
     Map<String, Boolean> isUnread = new TreeMap<>();
