@@ -131,7 +131,13 @@ public record OutcomeRule(boolean isStrict, boolean forbidsDowntime) {
   public static RecoveryResult withWrites(
       RecoveryResult tests, WriteCount writes, boolean hadFault) {
     if (writes.count().wrong().isEmpty()) {
-      return tests.withSentence(writes.words() + ".");
+      return writes
+          .count()
+          .lookUpError()
+          .filter(any -> hadFault)
+          .map(doubt -> tests.as(Outcome.UNCLEAR, doubt + ".", "", 0, 0))
+          .orElse(tests)
+          .withSentence(writes.words() + ".");
     }
     String words = "%s, such as a %s".formatted(writes.words(), writes.write().name());
     return hadFault

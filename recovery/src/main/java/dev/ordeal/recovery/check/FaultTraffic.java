@@ -99,7 +99,7 @@ final class FaultTraffic {
   }
 
   /**
-   * Reads the confirmed writes back, adds them to the evidence, and says whether all are right.
+   * Reads the confirmed writes back, adds them to the evidence, and says whether none is wrong.
    *
    * @param passed the result of the tests
    * @param events hears of a suspicion

@@ -44,6 +44,8 @@ final class WriteCheck {
 
   private static final int MOST_LATER = 18;
 
+  private static final String READS_FAIL = "cannot be read back, since its reads fail";
+
   /**
    * The baseline for a kind of write: two users who sent it before the fault.
    *
@@ -88,6 +90,7 @@ final class WriteCheck {
   private final Set<Integer> stalled = new HashSet<>();
 
   private boolean isSuspected;
+  private boolean haveReadsFailed;
 
   WriteCheck(
       List<Receipt> receipts,
@@ -105,7 +108,7 @@ final class WriteCheck {
       ledger.written(id);
       ledger.accepted(id, receipts.get(id).write().request().last().beganNanos());
     }
-    ledger.lookedUp(ledger.missing(), Optional.of("it has not been read yet"));
+    doubt(ledger.missing(), "has not been read yet");
   }
 
   /** Returns the kinds whose earlier users have grown too old for a comparison. */
@@ -123,7 +126,7 @@ final class WriteCheck {
   WriteCount lookOnce() {
     byKind(ledger.missing())
         .forEach((kind, ids) -> {
-          if (blind.isEmpty() || client.now() - beganNanos < BRIEF_NANOS) {
+          if (!haveReadsFailed || client.now() - beganNanos < BRIEF_NANOS) {
             look(kind, ids);
           }
         });
@@ -139,14 +142,23 @@ final class WriteCheck {
         client::pause,
         missing -> {
           byKind(missing).forEach(this::look);
-          if (!isSuspected && client.now() - beganNanos >= SUSPICIOUS_NANOS && count().isLoss()) {
-            isSuspected = true;
-            suspected.accept(count());
+          if (!isSuspected && client.now() - beganNanos >= SUSPICIOUS_NANOS) {
+            Optional<WriteCount> loss = Optional.of(count()).filter(WriteCount::isLoss);
+            isSuspected = loss.isPresent();
+            loss.ifPresent(suspected);
           }
           byKind(ledger.missing()).keySet().forEach(this::addLaterUsers);
         });
     ledger.lookedUp(List.copyOf(stalled), Optional.empty());
     return count();
+  }
+
+  /** Leaves the fate of some writes open, until a later look decides it. */
+  private void doubt(List<Integer> ids, String why) {
+    for (int id : ids) {
+      ledger.lookedUp(
+          List.of(id), Optional.of("A confirmed %s %s".formatted(nameOf(receipts.get(id)), why)));
+    }
   }
 
   private Map<ReadBack, List<Integer>> byKind(List<Integer> ids) {
@@ -182,6 +194,12 @@ final class WriteCheck {
 
   private void look(ReadBack kind, List<Integer> ids) {
     Optional<Snapshot> usual = usual(kind);
+    if (usual.isEmpty()
+        && earlier.get(kind).two().stream().anyMatch(each -> each.read(client).isEmpty())) {
+      haveReadsFailed = true;
+      doubt(ids.stream().filter(id -> !looks.containsKey(receipts.get(id))).toList(), READS_FAIL);
+      return;
+    }
     if (usual.isEmpty()) {
       blind.add(kind);
       ids.stream().filter(id -> looks.containsKey(receipts.get(id))).forEach(unclear::add);
@@ -193,17 +211,20 @@ final class WriteCheck {
     for (int id : ids) {
       Optional<Look> look = look(receipts.get(id), usual.get());
       // A read that fails once does not undo what the earlier ones have shown.
-      if (look.isEmpty() && looks.containsKey(receipts.get(id))) {
+      if (look.isEmpty()) {
+        if (!looks.containsKey(receipts.get(id))) {
+          doubt(List.of(id), READS_FAIL);
+        }
         continue;
       }
-      switch (look.map(each -> each.effect().kind()).orElse(Effect.Kind.OTHER)) {
+      switch (look.get().effect().kind()) {
         case ONCE -> ledger.found(id, 1);
         case TWICE -> ledger.found(id, allowsDoubles || isDoubled(kind, receipts.get(id)) ? 2 : 1);
         case OTHER -> {
           unclear.add(id);
           ledger.forget(id);
         }
-        case MISSING -> missed(id, look.orElseThrow(), usual.get(), ofLater);
+        case MISSING -> missed(id, look.get(), usual.get(), ofLater);
       }
     }
   }
@@ -237,10 +258,11 @@ final class WriteCheck {
         && earlier.get(receipt.kind()).atFirst().value(field).equals(usual.value(field))) {
       stalled.add(id);
     }
-    ledger.lookedUp(
-        List.of(id),
-        Optional.of("later writes do not all show")
-            .filter(any -> !hasControl || showing < ofLater.size()));
+    if (hasControl && showing == ofLater.size()) {
+      ledger.lookedUp(List.of(id), Optional.empty());
+    } else {
+      doubt(List.of(id), "is missing, but later writes without a fault do not all show either");
+    }
   }
 
   /**

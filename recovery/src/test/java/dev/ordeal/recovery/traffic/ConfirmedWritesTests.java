@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.environments.CallTaps;
 import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.RequestSender;
+import dev.ordeal.recovery.OutcomeRule;
 import dev.ordeal.recovery.WriteCount;
 import dev.ordeal.recovery.calls.CallNames;
 import dev.ordeal.recovery.calls.RecordedRun;
@@ -17,6 +18,7 @@ import dev.ordeal.recovery.flows.FlowTrials;
 import dev.ordeal.recovery.flows.Flows;
 import dev.ordeal.recovery.flows.Learner;
 import dev.ordeal.recovery.flows.Users;
+import dev.ordeal.runner.cells.RecoveryResult;
 import dev.ordeal.runner.cells.TrafficMode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -56,6 +58,11 @@ class ConfirmedWritesTests {
     /** Its tests read an order, pay for it, and delete it. */
     DELETES_ORDERS;
 
+    /** The earlier users have a flag that some or all later users never get. */
+    boolean looksLikeLostJob() {
+      return this == HAS_RANDOM_FLAG || this == ARCHIVES_AFTER_AN_HOUR;
+    }
+
     boolean hasList() {
       return compareTo(SHOWS_NEWEST_OF_LIST) >= 0 && compareTo(SHOWS_WHOLE_LIST) <= 0;
     }
@@ -67,7 +74,13 @@ class ConfirmedWritesTests {
     LOSES_RECORD,
     LOSES_JOB,
     DOUBLES_JOB,
-    STOPS_WORKER
+    STOPS_WORKER,
+    /** Each read of the order gets a server error. */
+    BREAKS_RECORD,
+    /** The first reads of the order get a server error. */
+    BREAKS_RECORD_FOR_A_WHILE,
+    /** From then on, the job of every other order is lost. */
+    STOPS_ONE_OF_TWO_WORKERS
   }
 
   private record Web(String service, int port, boolean isFirst) implements CallTaps.Handle {
@@ -92,6 +105,7 @@ class ConfirmedWritesTests {
     private long drainedNanos;
     private boolean isInFault;
     private boolean hasStopped;
+    private boolean hasOneWorker;
     private Harm harm = Harm.NONE;
 
     Shop(Quirk quirk, long seed) {
@@ -102,7 +116,8 @@ class ConfirmedWritesTests {
     private String answer(String method, String name) {
       if (method.equals("PUT")) {
         if (harm != Harm.LOSES_RECORD) {
-          hasStopped |= harm == Harm.STOPS_WORKER;
+          hasOneWorker |= harm == Harm.STOPS_ONE_OF_TWO_WORKERS;
+          hasStopped = hasOneWorker ? !hasStopped : hasStopped || harm == Harm.STOPS_WORKER;
           orders.put(
               name,
               new Stored(
@@ -121,9 +136,18 @@ class ConfirmedWritesTests {
         return "200 " + page().map("{\"name\":\"%s\"}"::formatted).toList();
       }
       Stored order = orders.get(name);
+      if (order != null && isBroken(order)) {
+        return "500 {}";
+      }
       return order == null || (quirk == Quirk.EXPIRES && client.now() - order.nanos() > 45 * SECOND)
           ? "404 {}"
           : "200 " + json(name, order);
+    }
+
+    private boolean isBroken(Stored order) {
+      return order.harm() == Harm.BREAKS_RECORD
+          || (order.harm() == Harm.BREAKS_RECORD_FOR_A_WHILE
+              && client.now() - order.nanos() < 70 * SECOND);
     }
 
     private Stream<String> page() {
@@ -233,6 +257,9 @@ class ConfirmedWritesTests {
     for (long seed = 0; seed < 16; seed++) {
       WriteCount seen = count(quirk, Harm.NONE, seed);
       assertThat(seen.count().wrong()).as("seed %s", seed).isEmpty();
+      assertThat(judge(seen).outcome().isPass() || quirk.looksLikeLostJob())
+          .as("seed %s", seed)
+          .isTrue();
       assertThat(seen.caveat().isPresent())
           .as("seed %s", seed)
           .isEqualTo(seen.count().finished() < seen.confirmed());
@@ -267,5 +294,27 @@ class ConfirmedWritesTests {
   void a_record_that_has_expired_leaves_the_cell_with_a_caveat() throws EnvironmentException {
     assertThat(count(Quirk.EXPIRES, Harm.LOSES_RECORD, 1).caveat())
         .hasValueSatisfying(words -> assertThat(words).contains("PUT /orders/*"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BREAKS_RECORD", "STOPS_ONE_OF_TWO_WORKERS"})
+  void an_order_that_may_be_lost_leaves_the_cell_unclear(Harm harm) throws EnvironmentException {
+    RecoveryResult judged = judge(count(Quirk.NONE, harm, 1));
+
+    assertThat(judged.outcome()).isEqualTo(RecoveryResult.Outcome.UNCLEAR);
+    assertThat(judged.words()).contains("PUT /orders/*");
+  }
+
+  @Test
+  void a_read_that_fails_is_sent_again() throws EnvironmentException {
+    assertThat(judge(count(Quirk.NONE, Harm.BREAKS_RECORD_FOR_A_WHILE, 1)).words())
+        .endsWith("Ordeal has read back 12 of 12 confirmed writes.");
+  }
+
+  private static RecoveryResult judge(WriteCount writes) {
+    return OutcomeRule.withWrites(
+        RecoveryResult.of(RecoveryResult.Outcome.RECOVERED, "It recovered."),
+        writes,
+        /* hadFault= */ true);
   }
 }
