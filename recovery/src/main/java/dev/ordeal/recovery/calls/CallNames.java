@@ -2,6 +2,7 @@ package dev.ordeal.recovery.calls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.ordeal.report.search.CallFault;
 import dev.ordeal.report.secret.Secrets;
 import java.util.HashSet;
 import java.util.Locale;
@@ -207,5 +208,12 @@ public final class CallNames {
             .filter(CallNames::isPublic)
             .map(" "::concat)
             .orElse("");
+  }
+
+  /**
+   * Returns how a call of this name fails: with status 503 if it is plain HTTP, or else by a reset.
+   */
+  static CallFault failureOf(String name) {
+    return isOfHttp(name) ? CallFault.ANSWER_503 : CallFault.DROP_CALL;
   }
 }

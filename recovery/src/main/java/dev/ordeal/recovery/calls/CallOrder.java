@@ -82,9 +82,7 @@ public final class CallOrder {
         order.add(step(CallFault.DROP_PUSH, entry, 0), Rank.NEW_WRITE);
         order.add(step(CallFault.DELAY_PUSH, entry, 0), Rank.NEW_WRITE);
       } else if (entry.call().isMadeOnce()) {
-        boolean isOfHttp = CallNames.isOfHttp(entry.call().name());
-        order.add(
-            step(isOfHttp ? CallFault.ANSWER_503 : CallFault.DROP_CALL, entry, 0), Rank.NEW_READ);
+        order.add(step(CallNames.failureOf(entry.call().name()), entry, 0), Rank.NEW_READ);
       } else {
         order.add(entry);
       }

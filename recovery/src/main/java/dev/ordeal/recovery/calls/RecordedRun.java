@@ -306,8 +306,7 @@ public final class RecordedRun implements CallTaps.Listener {
         switch (way) {
           case KILL_CALLER, DELAY_PUSH -> CallFault.HOLD_REPLY;
           case DROP_PUSH -> CallFault.DROP_REPLY;
-          case KEEP_FAILING ->
-              CallNames.isOfHttp(call.kind().name()) ? CallFault.ANSWER_503 : CallFault.DROP_CALL;
+          case KEEP_FAILING -> CallNames.failureOf(call.kind().name());
           default -> way;
         });
   }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -134,8 +135,8 @@ final class CallQueue implements QuestionQueue {
   private Optional<String> obstacle = Optional.empty();
   private boolean hasHiddenCalls;
 
-  /** Whether the present copies have tests that flows have spoiled. */
-  private boolean waitsForTests;
+  /** Whether the present copies have tests that flows have spoiled. Their calls must wait. */
+  private final BooleanSupplier doFlowsJudge;
 
   /** The likeliest fault of each write. */
   private List<BreakCall> needed = List.of();
@@ -148,11 +149,13 @@ final class CallQueue implements QuestionQueue {
   /** The copy that takes the first looks. */
   private Optional<Copy> breaker = Optional.empty();
 
-  CallQueue(TablePlan plan, RealStack stack, Consumer<Command> output) {
+  CallQueue(
+      TablePlan plan, RealStack stack, BooleanSupplier doFlowsJudge, Consumer<Command> output) {
     looks =
         new FirstLooks<>(
             plan.calls(stack), plan, FOR_DROPS, step -> CallOrder.writeOf(step.call()));
     limit = plan.recoveryLimit();
+    this.doFlowsJudge = doFlowsJudge;
     this.output = output;
   }
 
@@ -251,7 +254,6 @@ final class CallQueue implements QuestionQueue {
 
   @Override
   public void use(Lessons lessons) {
-    waitsForTests = lessons.spoilsTests();
     withFlow = lessons.sparesRuns() ? lessons.flows().requests() : Set.of();
   }
 
@@ -296,7 +298,7 @@ final class CallQueue implements QuestionQueue {
   }
 
   private void learned(CallMap map) {
-    if (entries.isPresent() || !looks.arePlanned() || waitsForTests) {
+    if (entries.isPresent() || !looks.arePlanned() || doFlowsJudge.getAsBoolean()) {
       return;
     }
     entries = Optional.of(map.entries());
@@ -438,7 +440,7 @@ final class CallQueue implements QuestionQueue {
   private Optional<Job> nextLook() {
     if (entries.isEmpty()) {
       return Optional.<Job>of(new Job.LearnCalls())
-          .filter(any -> looks.arePlanned() && looks.goOn() && !waitsForTests);
+          .filter(any -> looks.arePlanned() && looks.goOn() && !doFlowsJudge.getAsBoolean());
     }
     Optional<Question> next =
         waiting()
@@ -507,7 +509,7 @@ final class CallQueue implements QuestionQueue {
 
   /** Hears that a copy could not learn the calls. */
   private void failedToLearn(RecoveryResult why) {
-    if (entries.isEmpty() && looks.arePlanned() && !waitsForTests) {
+    if (entries.isEmpty() && looks.arePlanned() && !doFlowsJudge.getAsBoolean()) {
       entries = Optional.of(List.of());
       hasHiddenCalls = true;
       String words = "no call is broken. " + why.words();
@@ -520,7 +522,6 @@ final class CallQueue implements QuestionQueue {
   /** Forgets a failure to learn the calls, so that a copy tries again. */
   @Override
   public Optional<String> beginAgain() {
-    waitsForTests = false;
     Optional<String> outdated = looks.beginAgain();
     if (outdated.isPresent()) {
       entries = Optional.empty();

@@ -103,11 +103,12 @@ public final class TableMachine {
     this.now = now;
     startNanos = now;
     planner = new TablePlanner(plan.recoveryLimit(), this::give);
-    calls = new CallQueue(plan, setup.stack(), this::give);
+    calls = new CallQueue(plan, setup.stack(), this::doFlowsJudge, this::give);
     OverlapQueue overlaps = new OverlapQueue(plan, setup.stack(), this::give);
     queues = List.of(new CellQueue(planner), new FirstStartQueue(planner), calls, overlaps);
     remedies = new Remedies(copies, this::give);
-    results = new TableResults(plan, planner, calls, overlaps, copies, commands::add);
+    results =
+        new TableResults(plan, planner, calls, overlaps, copies, this::doFlowsJudge, commands::add);
     results.plan(setup.stack());
     present = new Beginning(Optional.empty(), WalkStep.WatchSuite.USUAL);
   }
@@ -328,7 +329,9 @@ public final class TableMachine {
     setup = remedy.get().setup();
     if (doFlowsJudge()) {
       planner.turnToTests();
-      results.turnToTests();
+      give(
+          new Command.Say(
+              "the tests now judge the cells and the calls, on fresh copies that get only reads"));
     }
     if (unfit.isPresent() || !doFlowsJudge()) {
       // Tests that pass while their stack is down may have reached another copy all along.

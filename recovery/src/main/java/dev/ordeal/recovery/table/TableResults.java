@@ -29,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ public final class TableResults {
   private final CallQueue calls;
   private final OverlapQueue overlaps;
   private final RealStack.Copies copies;
+  private final BooleanSupplier doFlowsJudge;
   private final Consumer<Command> output;
   private final Set<String> notes = new LinkedHashSet<>();
   private final Set<String> said = new HashSet<>();
@@ -49,8 +51,10 @@ public final class TableResults {
   private final List<TrafficNote> traffic = new ArrayList<>();
 
   private final Set<String> trafficNotes = new HashSet<>();
-  private Optional<Flows> flows = Optional.empty();
-  private boolean doFlowsJudge;
+
+  /** The lessons whose flows the page lists. */
+  private Optional<Lessons> shown = Optional.empty();
+
   private Duration guessOfLook = Duration.ZERO;
   private Optional<TrafficNote> saidTraffic = Optional.empty();
   private RecoveryTrials trials = new RecoveryTrials(List.of(), List.of(), List.of());
@@ -62,12 +66,14 @@ public final class TableResults {
       CallQueue calls,
       OverlapQueue overlaps,
       RealStack.Copies copies,
+      BooleanSupplier doFlowsJudge,
       Consumer<Command> output) {
     this.plan = plan;
     this.planner = planner;
     this.calls = calls;
     this.overlaps = overlaps;
     this.copies = copies;
+    this.doFlowsJudge = doFlowsJudge;
     this.output = output;
   }
 
@@ -95,7 +101,9 @@ public final class TableResults {
         table,
         order.stream()
             .filter(cell ->
-                !doFlowsJudge || cell.fault() == ServiceFault.KILL || cell.fault().isOfOneReplica())
+                !doFlowsJudge.getAsBoolean()
+                    || cell.fault() == ServiceFault.KILL
+                    || cell.fault().isOfOneReplica())
             .toList());
     tally = new RecoveryTally(table, /* isReal= */ true);
     settled().filter(this::counts).forEach(this::count);
@@ -149,28 +157,20 @@ public final class TableResults {
   /** Says how many requests have flows. Only the page lists the others. */
   void taught(Lessons lessons) {
     // The flows that write say more than the reads that follow them.
-    if (notes.contains(Lessons.OF_SPOILED_TESTS)) {
+    if (shown.filter(Lessons::spoilsTests).isPresent()) {
       return;
     }
-    flows.map(Flows::words).ifPresent(notes::remove);
-    flows = Optional.of(lessons.flows());
+    shown.map(Lessons::flows).map(Flows::words).ifPresent(notes::remove);
+    shown = Optional.of(lessons);
     note(lessons.flows().words());
-    doFlowsJudge = lessons.spoilsTests();
-    if (doFlowsJudge) {
+    if (lessons.spoilsTests()) {
       note(Lessons.OF_SPOILED_TESTS);
     }
   }
 
-  void turnToTests() {
-    doFlowsJudge = false;
-    output.accept(
-        new Command.Say(
-            "the tests now judge the cells and the calls, on fresh copies that get only reads"));
-  }
-
   /** Returns those of its notes that are too long for the screen. */
   public List<String> notesOfPage() {
-    return flows.stream()
+    return shown.map(Lessons::flows).stream()
         .flatMap(each ->
             Stream.concat(
                 each.reasons().stream(),
@@ -218,7 +218,7 @@ public final class TableResults {
    */
   private boolean counts(Question settled) {
     return !settled.isSettledAs(Outcome::isPass)
-        || (!doFlowsJudge && planner.isCellComplete(settled));
+        || (!doFlowsJudge.getAsBoolean() && planner.isCellComplete(settled));
   }
 
   /** Counts the first starts whose further moments the search has not come to. */
