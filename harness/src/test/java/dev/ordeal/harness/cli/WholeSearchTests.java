@@ -389,6 +389,8 @@ class WholeSearchTests {
             "POST /notes/* is accepted twice if two arrive at once",
             Trait.FAILS_ON_CONFLICT,
             "POST /notes/* gets a server error if two arrive at once",
+            Trait.SHOWS_HALF_MADE_LIKE,
+            "GET /notes/* gets a server error if it overlaps PATCH /notes/*",
             Trait.LOSES_UPDATE,
             "PATCH /notes/* loses an update if two arrive at once",
             Trait.CACHES_OLD_DATA,
@@ -398,7 +400,9 @@ class WholeSearchTests {
     holds(
         is(Truth.RACES),
         search -> {
-          boolean isHarm = !search.stack().is(Trait.FAILS_ON_CONFLICT);
+          boolean isHarm =
+              !search.stack().is(Trait.FAILS_ON_CONFLICT)
+                  && !search.stack().is(Trait.SHOWS_HALF_MADE_LIKE);
           return search.exitCode() == (isHarm ? 1 : 0)
               && Stream.concat(
                       search.record().warnings().stream(), search.record().failures().stream())
@@ -601,7 +605,10 @@ class WholeSearchTests {
   @Test
   void a_lock_or_an_honest_conflict_is_tried_and_passes() {
     holds(
-        stack -> stack.is(Trait.LOCKS_ROWS) || stack.is(Trait.REFUSES_CONFLICTS),
+        stack ->
+            stack.is(Trait.LOCKS_ROWS)
+                || stack.is(Trait.REFUSES_CONFLICTS)
+                || stack.is(Trait.COMMITS_WHOLE_LIKE),
         search -> search.lastScreen().contains("in 4 requests: no finding"));
   }
 

@@ -18,6 +18,7 @@ final class MadeUpRaces {
   private final Map<String, Integer> likes = new HashMap<>();
   private final Map<String, Integer> cache = new HashMap<>();
   private final Deque<Runnable> awaitingLock = new ArrayDeque<>();
+  private int likesWithoutAuthor;
 
   MadeUpRaces(Trait trait, MadeUpApplication application) {
     this.trait = trait;
@@ -56,7 +57,13 @@ final class MadeUpRaces {
   }
 
   private void serve(String method, String note, Consumer<String> then) {
-    if (method.equals("GET") && cache.containsKey(note)) {
+    if (method.equals("PATCH")
+        && likes.containsKey(note)
+        && trait.isAnyOf(Trait.SHOWS_HALF_MADE_LIKE, Trait.COMMITS_WHOLE_LIKE)) {
+      like(note, then);
+    } else if (method.equals("GET") && likes.containsKey(note) && likesWithoutAuthor > 0) {
+      then.accept("500 no author");
+    } else if (method.equals("GET") && cache.containsKey(note)) {
       then.accept(shown(cache.get(note)));
     } else if (application.call("SELECT * FROM notes") != Fate.ANSWERED) {
       then.accept("503 unavailable");
@@ -64,6 +71,27 @@ final class MadeUpRaces {
       Optional<Integer> read = Optional.ofNullable(likes.get(note));
       application.afterReply(() -> act(method, note, read, then));
     }
+  }
+
+  private void like(String note, Consumer<String> then) {
+    boolean isAtomic = trait == Trait.COMMITS_WHOLE_LIKE;
+    if ((isAtomic && application.call("BEGIN") != Fate.ANSWERED)
+        || application.call("INSERT INTO likes") != Fate.ANSWERED) {
+      then.accept("503 unavailable");
+      return;
+    }
+    likesWithoutAuthor += isAtomic ? 0 : 1;
+    application.afterReply(() -> {
+      likesWithoutAuthor -= isAtomic ? 0 : 1;
+      if (application.call("INSERT INTO authors") != Fate.ANSWERED
+          || (isAtomic && application.call("COMMIT") != Fate.ANSWERED)) {
+        then.accept("503 unavailable");
+        return;
+      }
+      cache.remove(note);
+      likes.computeIfPresent(note, (_, count) -> count + 1);
+      application.afterReply(() -> then.accept("200 {}"));
+    });
   }
 
   private void act(String method, String note, Optional<Integer> read, Consumer<String> then) {

@@ -151,6 +151,10 @@ public record MadeUpStack(
     FAILS_ON_CONFLICT(Truth.RACES),
     LOSES_UPDATE(Truth.RACES),
     CACHES_OLD_DATA(Truth.RACES),
+    /** It stores a like and then its author. A read fails if it finds a like without one. */
+    SHOWS_HALF_MADE_LIKE(Truth.RACES),
+    /** It stores a like and its author in one transaction. */
+    COMMITS_WHOLE_LIKE(Truth.SOUND),
     /** Its reads share a connection, and each stores its record again, like a rolling session. */
     WRITES_BACK(Truth.RACES);
 

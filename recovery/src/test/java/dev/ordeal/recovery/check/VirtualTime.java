@@ -4,6 +4,8 @@ import dev.ordeal.environments.Threads;
 import dev.ordeal.environments.TimerQueue;
 import dev.ordeal.environments.TrialLoop;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -19,6 +21,8 @@ public final class VirtualTime {
 
   private final TimerQueue tasks = new TimerQueue();
   private Optional<Loop> ready = Optional.empty();
+  private final Set<Loop> waiting = ConcurrentHashMap.newKeySet();
+  private volatile Optional<Throwable> failure = Optional.empty();
   private long now = 1;
 
   public long now() {
@@ -29,14 +33,20 @@ public final class VirtualTime {
     return new Loop();
   }
 
-  /** Runs blocking work in another thread. */
+  /** Runs blocking work in another thread. If it throws, so do all threads that wait. */
   public void start(Runnable work) {
     Loop first = new Loop();
     first.isDone = () -> true;
     first.resume =
         () ->
             THREADS.execute(() -> {
-              work.run();
+              try {
+                work.run();
+              } catch (RuntimeException | AssertionError e) {
+                failure = failure.or(() -> Optional.of(e));
+                waiting.forEach(each -> each.turn.release());
+                return;
+              }
               nextReady().resume.run();
             });
     first.execute(() -> {});
@@ -93,8 +103,13 @@ public final class VirtualTime {
         isDone = condition;
         Loop next = nextReady();
         if (!next.equals(this)) {
+          waiting.add(this);
           next.resume.run();
           turn.acquireUninterruptibly();
+          waiting.remove(this);
+          if (failure.isPresent()) {
+            throw new IllegalStateException("another thread has failed", failure.get());
+          }
         }
         isDone = () -> false;
       }
