@@ -8,13 +8,15 @@ import dev.ordeal.model.CasRegister;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
  * Reads, writes and compare-and-sets on many independent registers, each of which must be
- * linearizable, except perhaps for stale reads.
+ * linearizable, or keep a weaker promise.
  *
  * @param settings how many keys and operations, which values are written, and whether reads may be
  *     stale
@@ -73,7 +75,16 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan {
   /** Ten keys of unique values, 500 operations each. */
   public RegisterWorkload() {
     this(
-        Settings.of(Keys.IN_USE, Keys.OPERATIONS, VALUES, STALE, DELETES, OVERWRITES, VALUE_BYTES));
+        Settings.of(
+            Keys.IN_USE,
+            Keys.OPERATIONS,
+            VALUES,
+            STALE,
+            DELETES,
+            OVERWRITES,
+            VALUE_BYTES,
+            Consistency.PROMISES,
+            Consistency.CONVERGES_WITHIN));
   }
 
   public int keys() {
@@ -116,6 +127,9 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan {
 
   @Override
   public Workload draw(long seed) {
+    if (isWeak()) {
+      return draw(seed, settings.get(Consistency.PROMISES).checker(convergence()));
+    }
     CasRegister register = new CasRegister();
     return draw(
         seed,
@@ -124,13 +138,21 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan {
             : new Linearizability(register));
   }
 
+  private boolean isWeak() {
+    return settings.get(Consistency.PROMISES) != Consistency.LINEARIZABLE;
+  }
+
+  private Optional<Duration> convergence() {
+    return settings.get(Consistency.CONVERGES_WITHIN).filter(_ -> isWeak());
+  }
+
   /** Makes the workload with another checker. */
   Workload draw(long seed, Checker checker) {
     SplittableRandom random = new SplittableRandom(seed);
     long keySeed = random.nextLong();
     boolean deletes = settings.get(DELETES);
     int bytes = settings.get(VALUE_BYTES);
-    boolean hasCas = !deletes && bytes == 0;
+    boolean hasCas = !deletes && bytes == 0 && !isWeak();
     Generator generator =
         Keys.generator(
             settings,
@@ -146,7 +168,9 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan {
             NAME,
             hasCas ? Set.of("read", "write", "cas") : ofData,
             generator,
-            Generators.finalReads(random.nextLong()),
+            convergence()
+                .<Generator>map(rest -> ReadsByAll.of("read", rest))
+                .orElse(Generators.finalReads(random.nextLong())),
             checker)
         .withEvidence(Map.of("read", 1));
   }

@@ -18,12 +18,14 @@ public final class Invariants {
           new LockHolders(),
           new Logs(),
           new MonotonicReads(),
+          new RegularReads(/* allowsStale= */ false),
           new Sessions(),
           new SetFull(),
           new Stats(),
           new TotalQueue(),
           new UniqueIds(),
-          new Watches());
+          new Watches(),
+          new RegularReads(/* allowsStale= */ true));
 
   private Invariants() {}
 

@@ -32,8 +32,12 @@ final class Sessions implements Invariant<Sessions.Key> {
     }
   }
 
-  /** What a key shows: how many steps there were, and some that lead in a cycle. */
-  record Key(int steps, List<Step> cycle) {}
+  /**
+   * What a key shows: how many steps there were, and some that lead in a cycle.
+   *
+   * @param ownReads how often a client read what it had just written
+   */
+  record Key(int steps, int ownReads, List<Step> cycle) {}
 
   @Override
   public String name() {
@@ -45,7 +49,7 @@ final class Sessions implements Invariant<Sessions.Key> {
     return "no client goes back to a value older than what it saw or wrote";
   }
 
-  private static boolean reads(Call call) {
+  static boolean reads(Call call) {
     return call.operation().f().equals("read") || call.operation().f().equals("get");
   }
 
@@ -62,6 +66,7 @@ final class Sessions implements Invariant<Sessions.Key> {
       }
     }
     List<Step> steps = new ArrayList<>();
+    int ownReads = 0;
     Map<Integer, Call> lastCall = new HashMap<>();
     Map<Integer, Object> lastValue = new HashMap<>();
     for (Call call : calls) {
@@ -74,13 +79,17 @@ final class Sessions implements Invariant<Sessions.Key> {
             lastCall.put(call.client(), call);
             lastValue.put(call.client(), value);
           }
-          if (before != null && isAfter(call, before) && !Objects.equals(from, value)) {
-            steps.add(new Step(before, from, call, value));
+          if (before != null && isAfter(call, before)) {
+            if (!Objects.equals(from, value)) {
+              steps.add(new Step(before, from, call, value));
+            } else if (reads(call) && !reads(before)) {
+              ownReads++;
+            }
           }
         }
       }
     }
-    return new Key(steps.size(), SessionCycle.in(steps));
+    return new Key(steps.size(), ownReads, SessionCycle.in(steps));
   }
 
   /** Concurrent operations of a client have no order. */
@@ -105,7 +114,8 @@ final class Sessions implements Invariant<Sessions.Key> {
     return shown;
   }
 
-  private static Object left(Call call) {
+  /** Returns the value that a change leaves in its register; null for a deletion. */
+  static Object left(Call call) {
     Object value = call.operation().value();
     return switch (call.operation().f()) {
       case "write", "put" -> value;
@@ -119,7 +129,7 @@ final class Sessions implements Invariant<Sessions.Key> {
       }
       default ->
           throw new IllegalArgumentException(
-              "sessions are judged of read, write, cas and delete, or get, put and remove, not of "
+              "this checker knows read, write, cas and delete, or get, put and remove, but not "
                   + call.operation().f());
     };
   }
@@ -138,6 +148,13 @@ final class Sessions implements Invariant<Sessions.Key> {
       return Finding.invalid(
           anomaly(first.cycle()),
           broken == 1 ? "" : "So it is" + Wording.onKeys(broken, keys.size()) + ".");
+    }
+    int ownReads = keys.stream().mapToInt(Key::ownReads).sum();
+    if (steps == 0 && ownReads > 0) {
+      return Finding.valid(
+          "Clients read their own writes "
+              + Phrases.count(ownReads, "time")
+              + ", and none saw a second value.");
     }
     return steps == 0
         ? Finding.unknown("No client saw or wrote two values that can be told apart.")

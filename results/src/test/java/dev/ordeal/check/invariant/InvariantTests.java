@@ -381,8 +381,8 @@ class InvariantTests {
     assertThatThrownBy(() -> Invariants.named("nonsense"))
         .hasMessage(
             "unknown checker 'nonsense' (available: linearizability, bank, counter, echo,"
-                + " final-sum, last-write-wins, lock, log, monotonic, sessions, set-full, stats,"
-                + " total-queue, unique-ids, watch, transactions)");
+                + " final-sum, last-write-wins, lock, log, monotonic, regular, sessions, set-full, stats,"
+                + " total-queue, unique-ids, watch, written, transactions)");
   }
 
   @Test
