@@ -10,7 +10,7 @@
   </parent>
   <artifactId>search</artifactId>
   <name>Ordeal :: search</name>
-  <description>The search of a cluster, and what each search stores, explains and confirms.</description>
+  <description>The search of a cluster, and what each search stores and explains.</description>
 
   <properties>
     <maven.compiler.debuglevel>${library.debuglevel}</maven.compiler.debuglevel>

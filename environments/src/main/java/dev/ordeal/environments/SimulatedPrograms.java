@@ -74,6 +74,18 @@ public interface SimulatedPrograms {
   /** Allows this many times the steps that the world has set. */
   default void extendBudget(int factor) {}
 
+  /**
+   * Quotes a node that rejects a certificate or a licence for its date, and suggests another date.
+   */
+  default Optional<String> wrongDate() {
+    return Optional.empty();
+  }
+
+  /** Quotes the last error in the log of the first node that has one. */
+  default Optional<String> lastError() {
+    return Optional.empty();
+  }
+
   /** Describes how a node fails to serve, without saying who is at fault. */
   default String symptoms(String node) {
     return lastException(node).orElse("");

@@ -225,11 +225,17 @@ public final class Trial implements Cloneable {
       List<String> names = new ArrayList<>();
       ofTarget.declared().forEach(each -> names.add(each.name()));
       workload.settings().declared().forEach(each -> names.add(each.name()));
-      throw new IllegalArgumentException(Nearest.unknown("setting", name, names));
+      String unknown = Nearest.unknown("setting", name, names);
+      throw new IllegalArgumentException(
+          target == null ? unknown : TargetFile.atSettings(target, unknown));
     }
-    return forTarget
-        ? target(target.with(changed(ofTarget, setting, value)))
-        : workload(workload.with(changed(workload.settings(), setting, value)));
+    if (forWorkload) {
+      return workload(workload.with(changed(workload.settings(), setting, value)));
+    }
+    Target next = target.with(changed(ofTarget, setting, value));
+    return this.workload == null
+        ? target(next)
+        : target(next).workload(FileLevel.carriedOver(target, next, workload));
   }
 
   private static Settings changed(Settings settings, String name, Object value) {

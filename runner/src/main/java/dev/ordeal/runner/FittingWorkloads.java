@@ -6,6 +6,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.runner.clients.WorkloadClients;
 import dev.ordeal.runner.owntests.CommandWorkload;
+import dev.ordeal.workload.Consistency;
 import dev.ordeal.workload.KafkaWorkload;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Workload;
@@ -43,6 +44,10 @@ public final class FittingWorkloads {
       return Optional.of(
           "deletes=true needs the function delete, but clients of '%s' know only %s"
               .formatted(target.name(), words(target.functions())));
+    }
+    if (workload.settings().get(Consistency.PROMISES) == Consistency.EVENTUAL
+        && workload.settings().get(Consistency.CONVERGES_WITHIN).isEmpty()) {
+      return Optional.of("the promise 'eventual' needs a time, such as converges-within=30s");
     }
     if (!workload.settings().get(RegisterWorkload.OVERWRITES)
         && !workload.settings().get(RegisterWorkload.DELETES)) {

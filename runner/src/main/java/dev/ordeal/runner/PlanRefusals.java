@@ -10,6 +10,7 @@ import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Judge;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -177,6 +178,12 @@ final class PlanRefusals {
     if (docker && !target.worlds().contains(NodeView.World.CONTAINER)) {
       return Optional.of(
           target.name() + " needs 'image' or 'debian' in its section 'node'; or use --on local");
+    }
+    if (plan.environment() instanceof LocalEnvironment
+        && target.ports().stream().map(Port::number).distinct().count() < target.ports().size()) {
+      return Optional.of(
+          "with --on local, the 'peer-ports' of %s must differ from the ports of its clients and steps: use --on sim or docker"
+              .formatted(target.name()));
     }
     return plan.nodes() > 1 && !target.replicates()
         ? Optional.of(target.name() + " needs 'peer-ports' in its section 'node' for several nodes")

@@ -22,7 +22,10 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
@@ -421,7 +424,12 @@ public final class TrialLifecycle {
           }
         };
     try {
-      return plan.environment().launch(plan.target(), plan.cluster(ClusterName.of(run)), progress);
+      Target own =
+          TargetAbilities.of(plan.target())
+              .find(DescribedTarget.class)
+              .map(DescribedTarget::forTrial)
+              .orElse(plan.target());
+      return plan.environment().launch(own, plan.cluster(ClusterName.of(run)), progress);
     } catch (EnvironmentException | RuntimeException e) {
       if (interrupted) {
         throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);

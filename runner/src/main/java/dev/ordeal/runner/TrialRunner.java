@@ -20,6 +20,7 @@ import dev.ordeal.runner.phases.Doubt;
 import dev.ordeal.runner.phases.FileJournal;
 import dev.ordeal.runner.phases.FinalPhase;
 import dev.ordeal.runner.phases.NemesisProcess;
+import dev.ordeal.runner.phases.ProgramStarts;
 import dev.ordeal.runner.phases.Readiness;
 import dev.ordeal.runner.phases.Recorder;
 import dev.ordeal.runner.phases.RunningTrial;
@@ -54,6 +55,7 @@ final class TrialRunner {
   private final Readiness readiness;
   private final Stalls stalls;
   private final ClusterStartup startup;
+  private final ProgramStarts clientPrograms;
   private final Driver driver;
   private final FileJournal journal = new FileJournal();
 
@@ -89,6 +91,7 @@ final class TrialRunner {
     this.startup =
         new ClusterStartup(
             scheduler, deployment, readiness, stalls, startNanos, listener::said, this::finish);
+    this.clientPrograms = new ProgramStarts(deployment, plan);
     this.driver = script.driver(plan, deployment);
   }
 
@@ -108,7 +111,9 @@ final class TrialRunner {
       driver.awaitSetup(
           scheduler,
           listener::said,
-          () -> startup.begin(plan.target(), script.workload(), this::drive));
+          () ->
+              startup.begin(
+                  plan.target(), script.workload(), () -> clientPrograms.begin(this::drive)));
     }
   }
 
@@ -134,7 +139,7 @@ final class TrialRunner {
             workload,
             deployment,
             recorder,
-            new ClientThreads(scheduler, recorder, deployment, plan, workload),
+            new ClientThreads(scheduler, recorder, deployment, plan, workload, clientPrograms),
             new NemesisProcess(scheduler, recorder, deployment.cluster()),
             readiness,
             stalls,
@@ -179,6 +184,7 @@ final class TrialRunner {
     if (!over) {
       over = true;
       startup.close();
+      clientPrograms.close();
       driver.stop();
       running.map(RunningTrial::clients).ifPresent(ClientThreads::close);
       running.map(RunningTrial::nemesis).ifPresent(NemesisProcess::close);
@@ -224,7 +230,7 @@ final class TrialRunner {
       finish(null);
     }
     if (!over && running.isEmpty()) {
-      startup.checkNodesRun();
+      startup.watch();
     }
     if (over) {
       return;
@@ -283,6 +289,7 @@ final class TrialRunner {
   Course course() {
     Driver.Result driven = driver.result();
     List<Doubt> all = new ArrayList<>(doubts);
+    clientPrograms.doubt().ifPresent(all::add);
     stalls.doubts().stream().map(Doubt::of).forEach(all::add);
     finalPhase.map(FinalPhase::doubts).ifPresent(all::addAll);
     all.addAll(driven.course().typedDoubts());
@@ -329,6 +336,7 @@ final class TrialRunner {
     running.ifPresent(trial -> all.addAll(trial.nemesis().remarks()));
     all.addAll(stalls.lateRecoveries());
     finalPhase.map(FinalPhase::remarks).ifPresent(all::addAll);
+    all.addAll(clientPrograms.remarks());
     all.addAll(remarks);
     return all;
   }

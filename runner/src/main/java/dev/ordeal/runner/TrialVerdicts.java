@@ -114,7 +114,7 @@ final class TrialVerdicts {
     }
     if (seen.status() == Verdict.Status.UNKNOWN
         && !doubts.isEmpty()
-        && doubts.get(0).kind().endsTrial()) {
+        && (doubts.get(0).kind().endsTrial() || doubts.get(0).kind() == Doubt.Kind.SLOW_CLIENT)) {
       return new Verdict.Unknown(Secrets.masked(doubts.get(0).words()) + " " + seen.reason());
     }
     return seen.status() == Verdict.Status.VALID && !doubts.isEmpty()

@@ -216,10 +216,23 @@ final class WorkerMain implements TrialListener {
         () -> {});
   }
 
-  /** Tells the progress of a search's trial only if it takes long. */
+  /** Tells the progress of a search's trial only if it takes long, and what holds up its start. */
   private final class SlowTrial implements TrialListener {
     private static final long EVERY_NANOS = 2_000_000_000L;
     private long toldNanos = System.nanoTime();
+    private boolean hasBegun;
+
+    @Override
+    public void began(long environmentNanos) {
+      hasBegun = true;
+    }
+
+    @Override
+    public void said(String line) {
+      if (!hasBegun) {
+        WorkerMain.this.said(line);
+      }
+    }
 
     @Override
     public void progress(Progress progress) {

@@ -31,6 +31,7 @@ import dev.ordeal.search.explorer.SeedFile;
 import dev.ordeal.search.explorer.SeedPath;
 import dev.ordeal.search.explorer.Shortcuts;
 import dev.ordeal.search.explorer.SystemProbe;
+import dev.ordeal.targetapi.file.TargetFile;
 import dev.ordeal.targetapi.installed.SharedFiles;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
@@ -41,8 +42,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -91,6 +94,12 @@ public final class ClusterSearch {
   private long savedNanos = startNanos;
   private boolean hasWarned;
   private final AtomicBoolean hasAdvised = new AtomicBoolean();
+
+  /** What trials have said of their starts. It is shown only while the first start is slow. */
+  private final Queue<String> obstacles = new ConcurrentLinkedQueue<>();
+
+  private volatile boolean hasStarted;
+
   private final FailedStart failedStart = new FailedStart();
 
   /** The time of the trials before the search began again. */
@@ -109,6 +118,13 @@ public final class ClusterSearch {
               @Override
               public void progress(Progress now) {
                 tellOfTrial(now);
+              }
+
+              @Override
+              public void said(String line) {
+                if (!hasStarted) {
+                  obstacles.add(line);
+                }
               }
             });
     this.progress = progress;
@@ -149,10 +165,17 @@ public final class ClusterSearch {
 
   private void tellOfTrial(Progress now) {
     progress.inTrial(now.phase());
-    if (now.ok() == 0
-        && counts.tried().trials() == 0
-        && System.nanoTime() - startNanos > SLOW_START_NANOS
-        && !hasAdvised.getAndSet(true)) {
+    hasStarted |= now.ok() > 0 || counts.tried().trials() > 0;
+    if (hasStarted) {
+      obstacles.clear();
+      return;
+    } else if (System.nanoTime() - startNanos <= SLOW_START_NANOS) {
+      return;
+    }
+    for (String line = obstacles.poll(); line != null; line = obstacles.poll()) {
+      progress.say("the first start is slow: " + line);
+    }
+    if (!hasAdvised.getAndSet(true)) {
       plan.stack()
           .ifPresent(stack ->
               progress.say(
@@ -207,6 +230,13 @@ public final class ClusterSearch {
     }
     ExplorationSpace space = probe.map(done -> done.applyTo(given)).orElse(given);
     probe.ifPresent(done -> progress.learned(done, space));
+    hasStarted |= probe.flatMap(done -> done.outcome().run()).isPresent();
+    if (probe.isPresent()
+        && !hasStarted
+        && plan.stack().isEmpty()
+        && TargetFile.describes(given.target())) {
+      keepLogsOfFailedStart(probe.get(), given);
+    }
     probe
         .filter(done -> done.outcome().run().isPresent())
         .ifPresent(done -> failedStart.add(done.path(), done.outcome(), false));
@@ -326,6 +356,17 @@ public final class ClusterSearch {
         status,
         isUnchecked || trials.seeds() == 0,
         unfit);
+  }
+
+  /**
+   * A file whose cluster does not start without a fault is more likely to be wrong than its system.
+   * The start runs again with a folder for its logs, and its error ends the search.
+   */
+  private void keepLogsOfFailedStart(SystemProbe probe, ExplorationSpace space)
+      throws TrialException {
+    progress.working("repeating the start, to keep its logs");
+    simulator.store(
+        new FailureStore(space, plan.store(), 0).plan(probe.path()), TrialListener.NONE);
   }
 
   /** Of a budget, a fifth is left for failures, and half once there is a new one. */

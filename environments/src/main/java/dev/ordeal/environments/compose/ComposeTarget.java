@@ -37,6 +37,7 @@ import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -283,7 +284,10 @@ public final class ComposeTarget implements RealStack, ContainerTarget, Upgradab
 
   @Override
   public Target joining() {
-    return withClients(TargetAbilities.of(clients).joining());
+    Map<String, String> services = new HashMap<>();
+    layout.all().forEach((node, replica) -> services.put(node, replica.service().name()));
+    return withClients(
+        TargetAbilities.of(TargetAbilities.of(clients).joining()).withServices(services));
   }
 
   public SimulatedStack simulation() {

@@ -15,6 +15,7 @@ import java.util.function.Function;
 final class NodeFaults {
   private final NodeParts parts;
   private final RealNode process;
+  private final Runnable afterStart;
   private final Function<Throwable, String> explain;
 
   /** The programs that were to be started while the node was paused. */
@@ -25,7 +26,8 @@ final class NodeFaults {
 
   private boolean isSlow;
 
-  NodeFaults(NodeParts parts, Function<Throwable, String> explain) {
+  NodeFaults(NodeParts parts, Function<Throwable, String> explain, Runnable afterStart) {
+    this.afterStart = afterStart;
     this.parts = parts;
     this.process = parts.process();
     this.explain = explain;
@@ -83,11 +85,15 @@ final class NodeFaults {
   }
 
   Effect start() throws IOException, InterruptedException {
-    if (process.state() == State.PAUSED) {
+    State before = process.state();
+    if (before == State.PAUSED) {
       return new Effect(Status.REFUSED, "is paused: resume it instead");
     }
     isDown = false;
     Effect started = process.start();
+    if (before == State.ENDED) {
+      afterStart.run();
+    }
     return isSlow && !process.keepsWriteLimit() && started.status() != Status.REFUSED
         ? started.and(slowDown())
         : started;

@@ -6,7 +6,9 @@ import dev.ordeal.environments.Leaders;
 import dev.ordeal.environments.LiveMembers;
 import dev.ordeal.environments.Threads;
 import dev.ordeal.environments.real.RealNode.State;
+import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
@@ -85,10 +87,12 @@ public final class RealCluster implements Cluster, AutoCloseable {
       Optional<RealLinks> links,
       Set<Capability> capabilities,
       Function<Throwable, String> explain) {
+    Optional<DescribedTarget> file = TargetAbilities.of(target).find(DescribedTarget.class);
     for (NodeParts node : nodes) {
+      Runnable afterStart = () -> file.ifPresent(each -> each.started(node.view()));
       byName.put(
           node.process().node(),
-          new Node(node, new NodeFaults(node, explain), new SerialExecutor(workers)));
+          new Node(node, new NodeFaults(node, explain, afterStart), new SerialExecutor(workers)));
     }
     this.target = target;
     this.first = nodes.get(0);

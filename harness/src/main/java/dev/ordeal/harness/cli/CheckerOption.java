@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Composition;
 import dev.ordeal.check.FailedCas;
+import dev.ordeal.check.invariant.Convergence;
 import dev.ordeal.check.invariant.FittingChecker;
 import dev.ordeal.check.invariant.Invariants;
 import dev.ordeal.check.transaction.IsolationLevel;
@@ -36,7 +37,7 @@ final class CheckerOption {
       split = ",",
       description = {
         "What to ask: linearizability (the default), sequential, staleness, or staleness=500ms for"
-            + " no more than that; transactions, sessions, bank, counter, echo, final-sum,"
+            + " no more than that; convergence=30s, regular, sessions, written, transactions, bank, counter, echo, final-sum,"
             + " last-write-wins, lock, log, monotonic, set-full, stats, total-queue, unique-ids or watch;"
             + " several with commas between. The verdict is the worst."
       })
@@ -106,7 +107,7 @@ final class CheckerOption {
 
   private static Duration limit(String name) {
     try {
-      return new DurationConverter().convert(name.substring(STALENESS.length() + 1));
+      return new DurationConverter().convert(name.substring(name.indexOf('=') + 1));
     } catch (TypeConversionException e) {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS, "--checker " + name + ": " + e.getMessage(), e);
@@ -180,6 +181,9 @@ final class CheckerOption {
   }
 
   private Checker invariant(String name) {
+    if (name.equals(Convergence.NAME) || name.startsWith(Convergence.NAME + "=")) {
+      return new Convergence(limit(name));
+    }
     try {
       if (level != null && name.equals(TransactionChecker.NAME)) {
         return new TransactionChecker(IsolationLevel.named(level));

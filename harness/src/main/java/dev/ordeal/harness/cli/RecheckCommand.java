@@ -171,6 +171,8 @@ final class RecheckCommand implements Callable<Integer> {
       ScenarioFile file = ScenarioFile.read(path, classPath.registry());
       ComposeTarget.differences(file.scenario().plan().target())
           .forEach(spec.commandLine().getErr()::println);
+      TargetChanges.since(path, file.scenario().plan().target())
+          .forEach(spec.commandLine().getErr()::println);
       return file;
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);

@@ -11,6 +11,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.confirm.Confirming;
 import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
@@ -30,7 +31,6 @@ import dev.ordeal.runner.scenario.ScenarioReader;
 import dev.ordeal.runner.scenario.ScenarioSource;
 import dev.ordeal.runner.scenario.ScenarioTrial;
 import dev.ordeal.runner.walk.TimeText;
-import dev.ordeal.search.confirm.Confirming;
 import dev.ordeal.search.explorer.ExplorationSpace;
 import dev.ordeal.search.explorer.FailureStore;
 import dev.ordeal.search.explorer.SeedPath;
@@ -200,6 +200,7 @@ final class ReplayCommand implements Callable<Integer> {
       if (!json && again.note().isPresent()) {
         out.println(again.note().get());
       }
+      sayChanges(again.plan());
       TrialListener listener = json ? TrialListener.NONE : ProgressLine.on(out);
       TrialResult result = again.replay().run(listener);
       TrialSummary summary = TrialSummary.of(again.plan(), result);
@@ -235,6 +236,11 @@ final class ReplayCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS, "cannot replay " + what + ": " + e.getMessage(), e);
     }
+  }
+
+  private void sayChanges(TrialPlan plan) throws IOException {
+    PrintWriter writer = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    TargetChanges.since(Path.of(what), plan.target()).forEach(writer::println);
   }
 
   private static String compared(Repetition again, TrialResult result) {
@@ -328,6 +334,7 @@ final class ReplayCommand implements Callable<Integer> {
           failure()
               .orElseThrow(
                   () -> new IllegalArgumentException("--versions needs a simulated trial"));
+      sayChanges(failure.scenario().plan());
       return OptionalInt.of(new FollowUp(failure, simulator, out, json).versions(versions, seeds));
     }
     Optional<SimulatedFailure> failure;
@@ -353,6 +360,7 @@ final class ReplayCommand implements Callable<Integer> {
       unconfirmed = Optional.of("the simulation has no failure to confirm");
       return OptionalInt.empty();
     }
+    sayChanges(failure.get().scenario().plan());
     return OptionalInt.of(
         new FollowUp(failure.get(), simulator, out, json)
             .confirm(

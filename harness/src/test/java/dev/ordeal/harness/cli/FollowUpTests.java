@@ -3,11 +3,11 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.confirm.Confirming;
 import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.report.confirmed.Versions;
 import dev.ordeal.runner.TrialSimulator;
 import dev.ordeal.runner.registry.Registry;
-import dev.ordeal.search.confirm.Confirming;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;

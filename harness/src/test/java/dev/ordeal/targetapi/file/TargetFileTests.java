@@ -75,13 +75,21 @@ class TargetFileTests {
          "maintenance": {"compact": {"request": "POST /compact"}}, "nodes": 3, "form": {"command": ["form"]},
          "members": {"change": {"command": ["change"]}, "join": ["--join"], "start-first": false}}
         """;
+    String steps =
+        """
+        {"built-in": "paxos", "node": {"command": ["old"]}, "settings": {"mode": "safe", "size": 3},
+         "promises": "sessions", "converges-within": "5s", "leader": {"request": "GET /", "value": "/leader"},
+         "form": [{"request": "PUT /init", "port": 9, "on": "first", "keep": {"token": "/token"}}],
+         "after-start": {"command": ["unseal"], "keep": {"id": {"pattern": "id=(.+)"}}}}
+        """;
     SchemaCase schema =
         new SchemaCase(
             "target.schema.json",
             root -> TargetFile.of("t.yml", root, name -> paxos, VARIABLES),
             1);
 
-    assertThat(schema.agreeOnChangesOf(List.of(HTTP, SQL, PROGRAM, BUILT_IN, actions), 1_500))
+    assertThat(
+            schema.agreeOnChangesOf(List.of(HTTP, SQL, PROGRAM, BUILT_IN, actions, steps), 1_500))
         .isBetween(100, 1_000);
   }
 
@@ -103,6 +111,9 @@ class TargetFileTests {
           {built-in: paxos, survives: {nodes: majority}} | 1:37: expected minority or one or all-but-one or nothing
           {built-in: paxos, survives: {faults: [kil]}} | 1:39: unknown fault 'kil'; did you mean kill?
           {built-in: paxos, form: {command: [a]}} | 1:25: this needs nodes that Ordeal starts
+          {built-in: paxos, promises: eventual} | 1:29: this needs a time
+          {built-in: paxos, settings: {plant: a}} | 1:37: 'plant' names something else
+          {built-in: paxos, node: {command: [a]}, form: [{command: ['${id}'], keep: {id: /id}}]} | 1:59: unknown placeholder 'id'
           {built-in: paxo}                | 1:12: unknown target 'paxo'; did you mean paxos?
           {built-in: paxos, prot: 1}      | 1:19: unknown key 'prot'; did you mean port?
           {port: 1, http: {read: {request: 'GET /${ky}'}}} | 1:34: unknown placeholder 'ky'; did you mean key?
@@ -116,6 +127,36 @@ class TargetFileTests {
     assertThatThrownBy(() -> read(yaml))
         .isInstanceOf(FileException.class)
         .hasMessageStartingWith("t.yml:" + message);
+  }
+
+  @Test
+  void a_setting_stays_text_and_keeps_the_settings_of_a_built_in_client() {
+    Target file =
+        read(
+            "{built-in: paxos, settings: {word: a, size: 3}, nodes: '${size}', node: {command: [b, 'x${word}', '$${word}']}}");
+    Target chosen = file.with(Map.of("partitions", 2)).with(Map.of("word", AWKWARD, "size", 5));
+
+    assertThat(chosen.settings().changes())
+        .isEqualTo(Map.of("word", AWKWARD, "size", 5L, "partitions", 2));
+    assertThat(chosen.nodeNames(1)).hasSize(5);
+    assertThat(((FileTarget) chosen).node().orElseThrow().command())
+        .extracting(word -> word.fill(Map.of(), List.of()))
+        .containsExactly("b", "x" + AWKWARD, "${word}");
+  }
+
+  @Test
+  void a_fingerprint_names_the_variable_that_has_changed_without_its_value() {
+    String yaml = "{built-in: paxos, node: {command: [a, '${PLAIN}', '${MODE:-safe}']}}";
+    String recorded = Fingerprint.LABEL + " " + Fingerprint.of(read(yaml)).orElseThrow().text();
+    Variables others = new Variables(Map.of("PLAIN", "made-up-93", "MODE", "fast"));
+
+    assertThat(recorded).doesNotContain("made-up");
+    assertThat(Fingerprint.differences(recorded, read(yaml))).isEmpty();
+    assertThat(
+            Fingerprint.differences(
+                recorded,
+                TargetFile.of("t.yml", Yaml.parse("t.yml", yaml), Registry.load()::target, others)))
+        .containsExactly("NOT the same variables as recorded: MODE");
   }
 
   @Test
@@ -169,7 +210,7 @@ class TargetFileTests {
   void the_value_of_a_variable_arrives_as_it_is() {
     List<Value> texts =
         Yaml.parse("t.yml", "['${WORD}', '${PORT}', '${EMPTY}', '$${PORT}']")
-            .withTexts(VARIABLES::filled)
+            .withScalars(VARIABLES::filled)
             .list();
     List<String> expected = List.of(AWKWARD, "0081", "", "${PORT}");
 
@@ -187,8 +228,9 @@ class TargetFileTests {
   }
 
   private static List<String> setup(String statements) {
-    Value file = Yaml.parse("t.yml", SQL.replace("\"s\"", statements)).withTexts(VARIABLES::filled);
-    return SqlApi.read(file.entries().get("sql"), Path.of(".")).setup();
+    Value file =
+        Yaml.parse("t.yml", SQL.replace("\"s\"", statements)).withScalars(VARIABLES::filled);
+    return SqlApi.read(file.entries().get("sql"), Path.of("."), List.of()).setup();
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.runner.clients.WorkloadClients;
+import dev.ordeal.targetapi.file.TargetFile;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import dev.ordeal.workload.Context;
@@ -61,6 +62,7 @@ public final class ClientThreads {
   private final Scheduler scheduler;
   private final Recorder recorder;
   private final Deployment deployment;
+  private final ProgramStarts programs;
   private final UnaryOperator<Client> adapter;
   private final ToLongFunction<String> timeoutNanos;
   private final List<Slot> slots = new ArrayList<>();
@@ -97,7 +99,9 @@ public final class ClientThreads {
       Recorder recorder,
       Deployment deployment,
       TrialPlan plan,
-      Workload workload) {
+      Workload workload,
+      ProgramStarts programs) {
+    this.programs = programs;
     this.scheduler = scheduler;
     this.recorder = recorder;
     this.deployment = deployment;
@@ -109,7 +113,9 @@ public final class ClientThreads {
     List<String> nodes = RoleTarget.servingClients(plan.target(), deployment.cluster().nodes());
     int threads = nodes.isEmpty() ? 0 : plan.clients();
     for (int thread = 0; thread < threads; thread++) {
-      slots.add(new Slot(thread, nodes.get(thread % nodes.size())));
+      Slot slot = new Slot(thread, nodes.get(thread % nodes.size()));
+      slot.client = programs.take(thread).map(adapter).orElse(null);
+      slots.add(slot);
     }
     this.processes = IntStream.range(0, threads).toArray();
     this.free = new BitSet(threads);
@@ -138,8 +144,7 @@ public final class ClientThreads {
     for (int thread = 0; thread < slots.size(); thread++) {
       Slot slot = slots.get(thread);
       if (!healed.contains(slot.node)) {
-        renew(slot);
-        slot.node = healed.get(thread % healed.size());
+        renew(slot, healed.get(thread % healed.size()));
       }
     }
     generator = finalGenerator;
@@ -242,11 +247,32 @@ public final class ClientThreads {
   }
 
   /** The pending operation may still take effect, so its process must not be used again. */
-  private void renew(Slot slot) {
+  private void renew(Slot slot, String node) {
     closeClient(slot);
+    slot.node = node;
     slot.process += slots.size();
     processes[slot.thread] = slot.process;
     known = null;
+    if (programs.pauseNanos() > 0) {
+      startProgram(slot);
+    }
+  }
+
+  /** The thread takes no operation until its new program has had the time to start. */
+  private void startProgram(Slot slot) {
+    Client client = deployment.client(slot.process, slot.node);
+    client.invoke(TargetFile.START_PROGRAM);
+    slot.client = adapter.apply(client);
+    setFree(slot, false);
+    int process = slot.process;
+    scheduler.schedule(
+        scheduler.now() + programs.pauseNanos(),
+        () -> {
+          if (!closed && slot.process == process) {
+            setFree(slot, true);
+            pump();
+          }
+        });
   }
 
   private void invoke(Slot slot, Operation operation) {
@@ -286,10 +312,9 @@ public final class ClientThreads {
     if (completion.type() == EventType.OK) {
       lastServer = Optional.of(slot.node);
     } else if (!mayLead.isEmpty()) {
-      renew(slot);
-      slot.node = mayLead.get((mayLead.indexOf(slot.node) + 1) % mayLead.size());
+      renew(slot, mayLead.get((mayLead.indexOf(slot.node) + 1) % mayLead.size()));
     } else if (completion.type() == EventType.INFO) {
-      renew(slot);
+      renew(slot, slot.node);
     }
     Consumer<Completion> afterwards = slot.afterwards;
     slot.afterwards = outcome -> {};

@@ -11,6 +11,7 @@ import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.runner.clients.ClientCheck;
@@ -18,6 +19,7 @@ import dev.ordeal.runner.clients.LoginWatch;
 import dev.ordeal.targetapi.file.FormingClient;
 import dev.ordeal.targetapi.file.TargetFile;
 import dev.ordeal.workload.Client;
+import dev.ordeal.workload.Completion;
 import dev.ordeal.workload.Workload;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,9 @@ public final class ClusterStartup {
   private static final long POLL_NANOS = 100_000_000L;
   private static final long NOTICE_NANOS = 5_000_000_000L;
 
+  /** Until then, errors in a log are mostly those of nodes that wait for each other. */
+  private static final long LONG_NANOS = 20_000_000_000L;
+
   private final Scheduler scheduler;
   private final Deployment deployment;
   private final Readiness readiness;
@@ -39,8 +44,13 @@ public final class ClusterStartup {
   private final Consumer<TrialException> giveUp;
   private final LoginWatch logins = new LoginWatch();
   private Optional<ClientCheck> check = Optional.empty();
+
+  /** It stays open for the whole trial, since steps also follow a node's later starts. */
   private Optional<Client> forming = Optional.empty();
+
+  private boolean isForming;
   private boolean isCheckingClient;
+  private boolean hasExplained;
 
   /**
    * Prepares the phase.
@@ -77,31 +87,31 @@ public final class ClusterStartup {
     } else if (pending.isPresent()) {
       scheduler.schedule(scheduler.now() + POLL_NANOS, () -> begin(target, workload, ready));
     } else if (TargetFile.formsCluster(clients)) {
-      form(target, () -> awaitService(target, workload, ready));
+      List<String> nodes = RoleTarget.servingClients(target, deployment.cluster().nodes());
+      forming = Optional.of(deployment.client(FormingClient.PROCESS, nodes.getFirst()));
+      setUp(
+          FormingClient.FORM,
+          () -> awaitService(target, workload, () -> setUp(FormingClient.FIND_LEADER, ready)));
     } else {
       awaitService(target, workload, ready);
     }
   }
 
-  private void form(Target target, Runnable formed) {
-    List<String> nodes = RoleTarget.servingClients(target, deployment.cluster().nodes());
-    forming = Optional.of(deployment.client(FormingClient.PROCESS, nodes.get(0)));
-    forming
-        .get()
-        .invoke(new Operation("form", null, null))
-        .handle((done, problem) -> Unready.reason(problem == null, problem))
-        .thenAccept(problem -> scheduler.execute(() -> afterForming(target, problem, formed)));
+  private void setUp(Operation operation, Runnable then) {
+    isForming = true;
+    forming.ifPresent(client ->
+        client
+            .invoke(operation)
+            .exceptionally(problem -> Completion.fail(null, problem.toString()))
+            .thenAccept(done -> scheduler.execute(() -> afterSetUp(done, then))));
   }
 
-  private void afterForming(Target target, Optional<String> problem, Runnable formed) {
-    if (forming.isPresent()) {
-      forming = Optional.empty();
-      problem.ifPresentOrElse(
-          why ->
-              refuse(
-                  "'form' of %s did not succeed within its start-limit: %s"
-                      .formatted(target.name(), why.replaceAll("\\s+", " "))),
-          formed);
+  private void afterSetUp(Completion done, Runnable then) {
+    isForming = false;
+    if (forming.isPresent() && done.type() == EventType.OK) {
+      then.run();
+    } else if (forming.isPresent()) {
+      refuse(done.error());
     }
   }
 
@@ -119,14 +129,26 @@ public final class ClusterStartup {
 
   /** Returns what it waits for, in the words of the progress line. */
   public String phase() {
-    if (forming.isPresent()) {
+    if (isForming) {
       return "forming the cluster";
     }
     return isCheckingClient ? "checking the client" : "awaiting readiness";
   }
 
-  /** Gives up if a node has exited, since nothing restarts it in this phase. */
-  public void checkNodesRun() {
+  /**
+   * Gives up if a node has exited, since nothing restarts it in this phase, and explains a long
+   * wait.
+   */
+  public void watch() {
+    if (!hasExplained
+        && scheduler.now() >= LONG_NANOS
+        && deployment instanceof SimulatedPrograms programs) {
+      hasExplained = true;
+      programs
+          .wrongDate()
+          .or(programs::lastError)
+          .ifPresent(words -> notice.accept("still %s; %s".formatted(phase(), words)));
+    }
     if (!deployment.endings().isEmpty()) {
       neverReady(
           "the cluster cannot become ready: " + deployment.endings().get(0), deployment.exited());
@@ -180,7 +202,7 @@ public final class ClusterStartup {
           String why = Unready.text(unready);
           if (RefusedLogin.isIn(why)) {
             refuse(why.replaceAll("\\s+", " "));
-          } else if (deployment instanceof SimulatedPrograms programs) {
+          } else if (deployment instanceof SimulatedPrograms programs && wrongDate().isEmpty()) {
             notice.accept("not ready yet, waiting ten times as long: " + why);
             programs.extendBudget(Liveness.CONFIRMING_FACTOR);
             awaitLateStart(ready);
@@ -216,7 +238,7 @@ public final class ClusterStartup {
   }
 
   private void refuse(String why) {
-    giveUp.accept(new TrialException(TrialException.Kind.REFUSED, why));
+    giveUp.accept(new TrialException(TrialException.Kind.REFUSED, withDate(why)));
   }
 
   private void timeOut(Map<String, String> unready, long nanos) {
@@ -236,6 +258,16 @@ public final class ClusterStartup {
         deployment instanceof SimulatedPrograms programs && !nodes.isEmpty()
             ? ". " + programs.symptoms(nodes.get(0))
             : "";
-    giveUp.accept(new TrialException(TrialException.Kind.NEVER_READY, why + blame));
+    giveUp.accept(new TrialException(TrialException.Kind.NEVER_READY, withDate(why + blame)));
+  }
+
+  private Optional<String> wrongDate() {
+    return deployment instanceof SimulatedPrograms programs
+        ? programs.wrongDate()
+        : Optional.empty();
+  }
+
+  private String withDate(String message) {
+    return message + wrongDate().map(words -> "; " + words).orElse("");
   }
 }

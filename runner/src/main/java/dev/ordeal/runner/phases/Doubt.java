@@ -17,6 +17,8 @@ public record Doubt(Kind kind, String words) {
     SWITCH_STUCK,
     /** The simulation was given up for another reason. */
     GIVEN_UP,
+    /** A client program takes longer than its time-out even without a fault. */
+    SLOW_CLIENT,
     /** A walk's first write failed, before any fault. */
     NO_FIRST_WRITE,
     /** Too few operations of some function succeeded. */

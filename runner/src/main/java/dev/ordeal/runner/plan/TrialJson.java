@@ -16,6 +16,7 @@ import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.NodeNames;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.runner.registry.Registry;
+import dev.ordeal.targetapi.file.Fingerprint;
 import dev.ordeal.targetapi.installed.Version;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.ValueType;
@@ -75,6 +76,7 @@ public final class TrialJson {
         case "target" -> {
           json.put("target", plan.target().name());
           putUnlessEmpty(json, "targetVersion", plan.target().version());
+          Fingerprint.of(plan.target()).ifPresent(each -> json.put(Fingerprint.LABEL, each.text()));
           putUnlessEmpty(json, "targetSettings", filter.apply(plan.target().settings().changes()));
         }
         case "on" -> {

@@ -15,6 +15,8 @@ import dev.ordeal.runner.walk.StepText;
 import dev.ordeal.runner.walk.TimeText;
 import dev.ordeal.simulator.Architecture;
 import dev.ordeal.targetapi.file.FileLevel;
+import dev.ordeal.targetapi.file.Fingerprint;
+import dev.ordeal.workload.Consistency;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.TimedOperation;
 import java.util.ArrayList;
@@ -66,6 +68,8 @@ public final class ScenarioText {
           .filter(own -> own != Architecture.AMD64)
           .ifPresent(own -> text.append(RECORDED_ON).append(own.dockerName()).append('\n'));
     }
+    Fingerprint.of(plan.target())
+        .ifPresent(each -> line(text, "#", Fingerprint.LABEL + " " + each.text()));
     Judge judge = Judge.of(plan.target());
     boolean isStack = judge == Judge.TESTS;
     boolean stepsOnly = scenario.isWalk() && !scenario.hasTimedOperations();
@@ -112,6 +116,8 @@ public final class ScenarioText {
     line(text, "target", word(plan.target().name()) + settings(plan.target().settings().changes()));
     if (!plan.workload().name().equals(RegisterWorkload.NAME)
         || !plan.workload().draw(0).functions().contains("cas")
+        || FileLevel.changes(plan.target(), plan.workload().settings())
+            .containsKey(Consistency.PROMISES.name())
         || (stepsOnly && !plan.workload().settings().changes().isEmpty())) {
       line(
           text,

@@ -91,6 +91,7 @@ final class WalkClients {
   private long otherWrites;
   private long overwrites;
   private final boolean isOfRegisters;
+  private final boolean keepsSessions;
 
   /** Since when the walk has asked for a write that no node has taken. */
   private OptionalLong askedNanos = OptionalLong.empty();
@@ -102,7 +103,10 @@ final class WalkClients {
     this.watches = workload.name().equals(WatchWorkload.NAME);
     this.isQueue = workload.functions().containsAll(List.of("enqueue", DEQUEUE));
     this.reading = Stream.of("read", "get").filter(workload.functions()::contains).findFirst();
-    this.missIsWrong = workload.checker() instanceof Linearizability;
+    List<String> checkers = List.of(workload.checker().name().split("\\+"));
+    this.keepsSessions = checkers.contains("sessions");
+    this.missIsWrong =
+        workload.checker() instanceof Linearizability || checkers.contains("regular");
   }
 
   /** Returns whether a read has missed an acknowledged write. Other anomalies need the checker. */
@@ -170,9 +174,15 @@ final class WalkClients {
       // If the workload has no operation for this node, no answer is expected.
       Consumer<EventType> then = noting(node, outcome);
       drawn.ifPresentOrElse(
-          emit -> invoke(emit.thread(), emit.operation(), then), () -> then.accept(EventType.OK));
+          emit -> invoke(threadOf(emit, node), emit.operation(), then),
+          () -> then.accept(EventType.OK));
       return true;
     };
+  }
+
+  /** Session guarantees show only if the client that reads at a node has also written there. */
+  private int threadOf(Step.Emit emit, String node) {
+    return keepsSessions ? clients.freeThread(node).orElseThrow() : emit.thread();
   }
 
   private Optional<Step.Emit> draw(String node, BiPredicate<Step.Emit, String> isSkipped) {

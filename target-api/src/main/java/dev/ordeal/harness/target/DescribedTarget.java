@@ -2,6 +2,7 @@ package dev.ordeal.harness.target;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,6 +12,19 @@ import java.util.Optional;
 public interface DescribedTarget extends Target {
   /** Returns what the description lacks to start a node on this machine, in one line. */
   Optional<String> whyNoNodeStarts();
+
+  /**
+   * Returns the same target for one trial on real nodes, so that no other sees the values it keeps.
+   */
+  Target forTrial();
+
+  /** Returns the same target for nodes that name each other by these Compose services. */
+  Target withServices(Map<String, String> byNode);
+
+  boolean hasStepsAfterStart();
+
+  /** Hears that a node has started again, and begins its steps. It returns at once. */
+  void started(ClientView view);
 
   /** Returns the target whose clients it takes. */
   Optional<Target> borrowedClients();

@@ -3,6 +3,7 @@ package dev.ordeal.harness.target;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -103,6 +104,11 @@ public final class TargetAbilities {
   /** Returns the target for nodes that Ordeal has not set up. */
   public Target joining() {
     return find(JoiningTarget.class).map(JoiningTarget::joining).orElse(target);
+  }
+
+  /** Returns the target for nodes that name each other by these Compose services. */
+  public Target withServices(Map<String, String> byNode) {
+    return find(DescribedTarget.class).map(file -> file.withServices(byNode)).orElse(target);
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.ordeal.targetapi.yaml.Value;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,10 +22,11 @@ import java.util.stream.Stream;
  */
 record ClientProgram(CommandFiles beside, List<Template> words, Set<String> functions) {
 
-  static ClientProgram read(Value section, Path folder) {
+  static ClientProgram read(Value section, Path folder, List<String> kept) {
     Fields fields = section.fields(List.of("command", "functions"));
     List<Value> words = fields.required("command").list();
-    List<String> names = List.of("host", "port", "node", Template.NODES);
+    List<String> names =
+        Stream.concat(Stream.of("host", "port", "node", Template.NODES), kept.stream()).toList();
     return new ClientProgram(
         new CommandFiles(words, folder),
         words.stream().map(word -> Template.read(word, names)).toList(),
@@ -54,10 +56,10 @@ record ClientProgram(CommandFiles beside, List<Template> words, Set<String> func
                 .getMessage());
   }
 
-  ProcessBuilder process(ClientView view) {
+  ProcessBuilder process(ClientView view, Map<String, Object> kept) {
     HostPort own = view.address(OwnClients.PORT);
-    Map<String, Object> values =
-        Map.of("host", own.host(), "port", own.port(), "node", view.node());
+    Map<String, Object> values = new HashMap<>(kept);
+    values.putAll(Map.of("host", own.host(), "port", own.port(), "node", view.node()));
     List<String> all =
         view.nodes().stream().map(node -> view.address(node, OwnClients.PORT).toString()).toList();
     return new ProcessBuilder(words.stream().map(word -> word.fill(values, all)).toList())

@@ -27,8 +27,9 @@ record FileActions(
    */
   record Members(AdminCall change, List<Template> join, boolean startsFirst) {}
 
-  static FileActions read(Fields file, Path folder) {
-    for (String key : List.of("nodes", "form", "upgrade", "maintenance", "members")) {
+  static FileActions read(Fields file, Path folder, List<String> kept) {
+    for (String key :
+        List.of("nodes", "form", "after-start", "upgrade", "maintenance", "members")) {
       if (file.optional(key).isPresent() && file.optional("node").isEmpty()) {
         throw file.required(key)
             .wrong("this needs nodes that Ordeal starts: add the section 'node'");
@@ -41,23 +42,26 @@ record FileActions(
     file.optional("maintenance")
         .map(Value::entries)
         .orElse(Map.of())
-        .forEach((name, call) ->
-            tasks.put(taskName(name, call), AdminCall.read(call, folder, List.of())));
+        .forEach(
+            (name, call) -> tasks.put(taskName(name, call), AdminCall.read(call, folder, kept)));
     return new FileActions(
         upgrade.map(fields -> NodeStart.read(file.required("node"), folder).upgraded(fields)),
         upgrade.flatMap(fields -> fields.optional("rollback")).map(Value::flag).orElse(false),
         tasks,
-        file.optional("members").map(section -> members(section, folder)));
+        file.optional("members").map(section -> members(section, folder, kept)));
   }
 
   private static String taskName(String name, Value place) {
     return place.checked(() -> new MaintainedTarget.Task(name, view -> {}).name());
   }
 
-  private static Members members(Value section, Path folder) {
+  private static Members members(Value section, Path folder, List<String> kept) {
     Fields fields = section.fields(List.of("change", "join", "start-first"));
     return new Members(
-        AdminCall.read(fields.required("change"), folder, List.of("members", "change")),
+        AdminCall.read(
+            fields.required("change"),
+            folder,
+            Stream.concat(Stream.of("members", "change"), kept.stream()).toList()),
         NodeStart.words(fields.optional("join").map(Value::list).orElse(List.of())),
         fields.optional("start-first").map(Value::flag).orElse(true));
   }
@@ -66,20 +70,7 @@ record FileActions(
     return new FileActions(Optional.empty(), false, tasks, members);
   }
 
-  /** Returns the commands that run beside the clients. */
-  List<ClientProgram> programs() {
-    return Stream.concat(tasks.values().stream(), members.map(Members::change).stream())
-        .flatMap(call ->
-            call instanceof AdminCall.Command command
-                ? Stream.of(command.program())
-                : Stream.empty())
-        .toList();
-  }
-
-  /** Returns which program is not there, with the position in the file. */
-  Optional<String> missing() {
-    return upgrade
-        .flatMap(next -> next.beside().missing())
-        .or(() -> programs().stream().flatMap(each -> each.refusal().stream()).findFirst());
+  Stream<AdminCall> calls() {
+    return Stream.concat(tasks.values().stream(), members.map(Members::change).stream());
   }
 }

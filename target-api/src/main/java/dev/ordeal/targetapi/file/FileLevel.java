@@ -3,12 +3,17 @@ package dev.ordeal.targetapi.file;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TransactionalTarget;
+import dev.ordeal.workload.Consistency;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Settings;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
-/** The isolation level that a target file states, which replaces the default of a workload. */
+/**
+ * The isolation level or the consistency that a target file states, which replaces a workload's
+ * default.
+ */
 public final class FileLevel {
   private FileLevel() {}
 
@@ -21,8 +26,36 @@ public final class FileLevel {
         .isPresent();
   }
 
-  /** Returns the workload with the file's level, unless the user has given one. */
+  private static Map<String, Object> promised(Target target, Settings workload) {
+    return TargetAbilities.of(target)
+        .find(FileTarget.class)
+        .filter(_ -> workload.declared().contains(Consistency.PROMISES))
+        .map(file -> file.promises().ofRegisters())
+        .orElse(Map.of());
+  }
+
+  /** Returns the workload with what the file states, unless the user has given something else. */
   public static WorkloadPlan applied(Target target, WorkloadPlan workload) {
+    Settings settings = workload.settings();
+    Map<String, Object> open = new TreeMap<>(promised(target, settings));
+    open.keySet().removeIf(name -> settings.isGiven(settings.find(name).orElseThrow()));
+    return open.isEmpty() ? withLevel(target, workload) : workload.with(settings.with(open));
+  }
+
+  /** Returns the workload for a target whose settings have changed what its file promises. */
+  public static WorkloadPlan carriedOver(Target before, Target after, WorkloadPlan workload) {
+    Settings settings = workload.settings();
+    Map<String, Object> earlier = promised(before, settings);
+    Map<String, Object> changed = new TreeMap<>(promised(after, settings));
+    changed
+        .entrySet()
+        .removeIf(each ->
+            each.getValue().equals(earlier.get(each.getKey()))
+                || !settings.toJson().get(each.getKey()).equals(earlier.get(each.getKey())));
+    return changed.isEmpty() ? workload : workload.with(settings.with(changed));
+  }
+
+  private static WorkloadPlan withLevel(Target target, WorkloadPlan workload) {
     Settings settings = workload.settings();
     boolean isOpen =
         settings
@@ -34,13 +67,23 @@ public final class FileLevel {
         : workload;
   }
 
-  /** Returns the settings that repeat a workload: a given level counts even at its default. */
+  /**
+   * Returns the settings that repeat a workload: a value that replaces the file's counts even at
+   * its default.
+   */
   public static Map<String, Object> changes(Target target, Settings workload) {
     Map<String, Object> changes = new LinkedHashMap<>(workload.changes());
     workload
         .find(TransactionalTarget.LEVEL)
         .filter(level -> workload.isGiven(level) && isStated(target))
         .ifPresent(level -> changes.put(level.name(), workload.toJson().get(level.name())));
+    promised(target, workload)
+        .forEach((name, stated) -> {
+          if (workload.isGiven(workload.find(name).orElseThrow())
+              && !stated.equals(workload.toJson().get(name))) {
+            changes.put(name, workload.toJson().get(name));
+          }
+        });
     return changes;
   }
 }

@@ -25,6 +25,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TransactionalTarget;
 import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.targetapi.yaml.FileException;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Settings;
 import java.lang.reflect.InvocationTargetException;
@@ -44,14 +45,16 @@ import java.util.stream.Stream;
 /**
  * The target that a target file describes.
  *
- * @param name the path of the file as it was given, so that commands and stored trials find it
+ * @param own the settings that the file declares
  * @param clients the target whose clients talk to the nodes
  * @param port replaces the first port of these clients
  * @param nodePorts replace that port for some containers, by the name of their service or node
  * @param node empty if only Compose can start the nodes
  */
 record FileTarget(
-    String name,
+    TargetFile.Source source,
+    FileSettings own,
+    TrialSetup setup,
     Target clients,
     Port port,
     Map<String, Integer> nodePorts,
@@ -73,9 +76,60 @@ record FileTarget(
         MaintainedTarget,
         MembershipTarget {
 
+  /** Returns the path as it was given, so that commands and stored trials find the file. */
+  @Override
+  public String name() {
+    return source.path();
+  }
+
+  private Stream<AdminCall> calls() {
+    return Stream.concat(actions.calls(), cluster.calls());
+  }
+
+  private Stream<ClientProgram> commands() {
+    return calls().flatMap(call -> call.program().stream());
+  }
+
+  Optional<String> clientProgram() {
+    return ownClients().flatMap(OwnClients::program);
+  }
+
+  boolean needsSetup() {
+    return cluster.calls().findAny().isPresent() || clientProgram().isPresent();
+  }
+
+  @Override
+  public Target forTrial() {
+    return needsSetup() ? readAgain(settings()) : this;
+  }
+
+  private FileTarget readAgain(Settings chosen) {
+    FileTarget read = TargetFile.of(source, FileSettings.given(chosen, own.values()));
+    return read.withClients(read.clientsWith(chosen), read.cluster);
+  }
+
+  private Target clientsWith(Settings chosen) {
+    return clients.with(FileSettings.given(chosen, clients.settings()));
+  }
+
+  @Override
+  public Target withServices(Map<String, String> services) {
+    return withClients(clients, cluster.withServices(services));
+  }
+
+  @Override
+  public boolean hasStepsAfterStart() {
+    return !cluster.afterStart().isEmpty();
+  }
+
+  @Override
+  public void started(ClientView view) {
+    setup.started(cluster.afterStart(), view, port, startLimit);
+  }
+
   @Override
   public String description() {
-    return "the system that " + name + " describes";
+    return "the system that " + name() + " describes";
   }
 
   @Override
@@ -84,6 +138,11 @@ record FileTarget(
     clients.ports().stream()
         .filter(each -> each.role() == Port.Role.CLIENT)
         .forEach(each -> ports.add(each.name().equals(port.name()) ? port : each));
+    calls()
+        .flatMap(call -> call.ownPort().stream())
+        .filter(each -> each.number() != port.number())
+        .distinct()
+        .forEach(ports::add);
     node.ifPresent(start -> ports.addAll(start.peerPorts()));
     return ports;
   }
@@ -113,7 +172,7 @@ record FileTarget(
   public Image image() {
     return namedImage()
         .flatMap(image -> node.map(start -> start.beside().addedTo(image)))
-        .orElseThrow(() -> new IllegalStateException(name + " names no image"));
+        .orElseThrow(() -> new IllegalStateException(name() + " names no image"));
   }
 
   /** With a built-in client, {@code --set image} overrides the file's image. */
@@ -141,7 +200,7 @@ record FileTarget(
   @Override
   public Launch launch(NodeView view) {
     Launch launch =
-        node.orElseThrow(() -> new IllegalStateException(name + " has no section 'node'"))
+        node.orElseThrow(() -> new IllegalStateException(name() + " has no section 'node'"))
             .followedBy(
                 view.joinsAt().isPresent() ? actions.members().orElseThrow().join() : List.of())
             .launch(view, port.name());
@@ -153,7 +212,10 @@ record FileTarget(
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    if (readyTest.isEmpty()) {
+    Optional<String> unfinished = setup.unfinished(view.node());
+    if (unfinished.isPresent()) {
+      return CompletableFuture.failedStage(new IllegalStateException(unfinished.get()));
+    } else if (readyTest.isEmpty()) {
       return clients.ready(view);
     }
     CompletionStage<Boolean> tested = readyTest.get().ask(view.address(port.name()));
@@ -224,7 +286,7 @@ record FileTarget(
   @Override
   public Client client(int process, ClientView view) {
     return process == FormingClient.PROCESS
-        ? new FormingClient(cluster.form(), view, port.name(), startLimit)
+        ? new FormingClient(this, view)
         : clients.client(process, view);
   }
 
@@ -235,22 +297,57 @@ record FileTarget(
 
   @Override
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return clients.leaders(view);
+    return cluster
+        .leader()
+        .map(leader -> Probe.ask(() -> Map.of("0", leader.ask(view, port, setup.values()))))
+        .orElseGet(() -> clients.leaders(view));
   }
 
   @Override
   public Settings settings() {
-    return clients.settings();
+    return own.values().declared().isEmpty() ? clients.settings() : own.beside(clients.settings());
   }
 
   @Override
   public Target with(Settings chosen) {
-    return withClients(clients.with(chosen), cluster);
+    if (own.values().declared().isEmpty()) {
+      return withClients(clients.with(chosen), cluster);
+    }
+    try {
+      return FileSettings.given(chosen, own.values())
+              .equals(FileSettings.given(own.values(), own.values()))
+          ? withClients(clientsWith(chosen), cluster)
+          : readAgain(chosen);
+    } catch (FileException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public Target with(Map<String, Object> values) {
+    Settings chosen;
+    try {
+      chosen = settings().with(values);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(TargetFile.atSettings(this, e.getMessage()), e);
+    }
+    return with(chosen);
   }
 
   private FileTarget withClients(Target others, FileCluster theirs) {
     return new FileTarget(
-        name, others, port, nodePorts, node, theirs, actions, promises, readyTest, startLimit);
+        source,
+        own,
+        setup,
+        others,
+        port,
+        nodePorts,
+        node,
+        theirs,
+        actions,
+        promises,
+        readyTest,
+        startLimit);
   }
 
   private Optional<OwnClients> ownClients() {
@@ -268,10 +365,10 @@ record FileTarget(
         ? node.get()
             .beside()
             .missing()
-            .or(actions::missing)
-            .or(() -> cluster.program().flatMap(ClientProgram::refusal))
+            .or(() -> actions.upgrade().flatMap(next -> next.beside().missing()))
+            .or(() -> commands().flatMap(each -> each.refusal().stream()).findFirst())
         : Optional.of(
-            name
+            name()
                 + " does not say how nodes start: add the section 'node', or use test with --compose");
   }
 
@@ -282,15 +379,13 @@ record FileTarget(
 
   @Override
   public List<Path> clientLibraries() {
-    return ownClients().map(own -> own.libraries().get()).orElse(List.of());
+    return ownClients().map(each -> each.libraries().get()).orElse(List.of());
   }
 
   @Override
   public List<String> clientPrograms() {
     return Stream.concat(
-            ownClients().flatMap(OwnClients::program).stream(),
-            Stream.concat(actions.programs().stream(), cluster.program().stream())
-                .map(each -> each.beside().words().get(0).scalar()))
+            clientProgram().stream(), commands().map(each -> each.beside().words().get(0).scalar()))
         .toList();
   }
 
@@ -300,7 +395,9 @@ record FileTarget(
         .upgrade()
         .map(next ->
             new FileTarget(
-                name,
+                source,
+                own,
+                setup,
                 clients,
                 port,
                 nodePorts,
@@ -316,7 +413,7 @@ record FileTarget(
   public Optional<String> upgradeRefusal() {
     return upgradeTo()
         .map(any ->
-            "upgrade-to does not change the command of " + name + ": use its section 'upgrade'");
+            "upgrade-to does not change the command of " + name() + ": use its section 'upgrade'");
   }
 
   @Override
@@ -330,7 +427,9 @@ record FileTarget(
         .map(task ->
             new Task(
                 task.getKey(),
-                view -> task.getValue().run(view, port.name(), Map.of(), AdminCall.ACTION_LIMIT)))
+                view ->
+                    task.getValue()
+                        .run(view, port, setup.values().at(view.node()), AdminCall.ACTION_LIMIT)))
         .toList();
   }
 
@@ -348,15 +447,9 @@ record FileTarget(
   public CompletionStage<Boolean> changeMembers(
       ClientView view, long number, List<String> members) {
     return Probe.ask(() -> {
-      actions
-          .members()
-          .orElseThrow()
-          .change()
-          .run(
-              view,
-              port.name(),
-              Map.of("members", String.join(",", members), "change", number),
-              AdminCall.ACTION_LIMIT);
+      Map<String, Object> values = setup.values().at(view.node());
+      values.putAll(Map.of("members", String.join(",", members), "change", number));
+      actions.members().orElseThrow().change().run(view, port, values, AdminCall.ACTION_LIMIT);
       return true;
     });
   }
@@ -366,11 +459,14 @@ record FileTarget(
       throws ReflectiveOperationException {
     Function<String, Target> builtIn = any -> borrowed.orElseThrow();
     try {
-      return (Target)
-          classes
-              .loadClass(TargetFile.class.getName())
-              .getMethod("read", String.class, Function.class)
-              .invoke(null, name, builtIn);
+      Target read =
+          (Target)
+              classes
+                  .loadClass(TargetFile.class.getName())
+                  .getMethod("read", String.class, Function.class)
+                  .invoke(null, name(), builtIn);
+      Map<String, Object> chosen = own.values().changes();
+      return chosen.isEmpty() ? read : read.with(chosen);
     } catch (InvocationTargetException e) {
       throw new IllegalStateException(e.getCause().getMessage(), e);
     }

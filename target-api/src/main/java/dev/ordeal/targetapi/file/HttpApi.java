@@ -25,7 +25,8 @@ record HttpApi(
   /** A request, and what its answers mean. */
   record Call(HttpRequestTemplate request, HttpAnswers answers) {}
 
-  static HttpApi read(Value section) {
+  /** Reads the section, whose requests may use the values that steps have kept. */
+  static HttpApi read(Value section, List<String> kept) {
     Fields http =
         section.fields(
             List.of(
@@ -38,11 +39,12 @@ record HttpApi(
                 "cas",
                 "create",
                 "read-local"));
-    Map<RegisterCall, Call> calls = RegisterCall.read(http, (kind, each) -> call(http, kind, each));
+    Map<RegisterCall, Call> calls =
+        RegisterCall.read(http, (kind, each) -> call(http, kind, each, kept));
     List<Call> setup =
         http.optional("setup").stream()
             .flatMap(list -> list.list().stream())
-            .map(each -> call(http, each, List.of(), List.of()))
+            .map(each -> call(http, each, List.of(), kept))
             .toList();
     Fields read = http.required("read").fields(keys(ownKeys(RegisterCall.READ)));
     Optional<String> version = read.optional("version").map(Value::text);
@@ -90,8 +92,9 @@ record HttpApi(
     return keys;
   }
 
-  private static Call call(Fields http, RegisterCall kind, Value value) {
+  private static Call call(Fields http, RegisterCall kind, Value value, List<String> kept) {
     List<String> names = new ArrayList<>(kind.placeholders());
+    names.addAll(kept);
     if (kind == RegisterCall.CAS) {
       names.add(RegisterCall.VERSION);
     }

@@ -179,6 +179,10 @@ final class HttpRequestTemplate {
     return text;
   }
 
+  boolean isGet() {
+    return method.equals("GET");
+  }
+
   boolean uses(String name) {
     return all.stream().anyMatch(template -> template.uses(name));
   }

@@ -12,9 +12,11 @@ import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /** Sends the requests of an {@link HttpApi}, each once and over a connection of its own. */
@@ -26,17 +28,24 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
 
   private final HttpApi api;
   private final HostPort node;
+  private final Supplier<Map<String, Object>> kept;
 
   private record Reply(Answer answer, Meaning meaning) {}
 
-  HttpStoreClient(HttpApi api, boolean numbers, HostPort node) {
+  HttpStoreClient(HttpApi api, boolean numbers, HostPort node, Supplier<Map<String, Object>> kept) {
     super(numbers);
     this.api = api;
     this.node = node;
+    this.kept = kept;
   }
 
   static Answer send(HostPort node, SingleRequest.Request request) throws IOException {
-    return SingleRequest.send(node.host(), node.port(), request, CONNECT, ANSWER);
+    return send(node, request, ANSWER);
+  }
+
+  static Answer send(HostPort node, SingleRequest.Request request, Duration limit)
+      throws IOException {
+    return SingleRequest.send(node.host(), node.port(), request, CONNECT, limit);
   }
 
   static String words(Answer answer) {
@@ -168,7 +177,9 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
       throws IOException, RefusedException {
     SingleRequest.Request request;
     try {
-      request = call.request().fill(values);
+      Map<String, Object> all = new HashMap<>(kept.get());
+      all.putAll(values);
+      request = call.request().fill(all);
     } catch (IllegalArgumentException e) {
       throw new RefusedException("not sent: " + e.getMessage());
     }

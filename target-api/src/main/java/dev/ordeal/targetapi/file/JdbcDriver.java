@@ -16,6 +16,7 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The driver that a target file names, loaded at first use and isolated from Ordeal's libraries.
@@ -38,7 +40,7 @@ final class JdbcDriver {
   /** Null until it is loaded. */
   private Driver driver;
 
-  JdbcDriver(Fields sql, Path folder) {
+  JdbcDriver(Fields sql, Path folder, List<String> kept) {
     this.artifact = sql.required("driver");
     this.url = sql.required("url");
     this.folder = folder;
@@ -46,7 +48,9 @@ final class JdbcDriver {
       throw artifact.wrong("expected group:artifact:version of Maven, or the path of a jar");
     }
     // A fixed address would send all clients to one server, which may not even be on trial.
-    this.address = Template.read(url.checkedText(), List.of("host", "port"));
+    this.address =
+        Template.read(
+            url.checkedText(), Stream.concat(Stream.of("host", "port"), kept.stream()).toList());
     if (!address.uses("host")) {
       throw url.wrong("the URL must name the node: jdbc:…://${host}:${port}/…");
     }
@@ -65,8 +69,8 @@ final class JdbcDriver {
     }
   }
 
-  Connection connect(HostPort node) throws SQLException {
-    Connection connection = driver().connect(url(node), (Properties) login.clone());
+  Connection connect(HostPort node, Map<String, Object> kept) throws SQLException {
+    Connection connection = driver().connect(url(node, kept), (Properties) login.clone());
     try {
       connection.setAutoCommit(true);
       return connection;
@@ -76,8 +80,10 @@ final class JdbcDriver {
     }
   }
 
-  private String url(HostPort node) {
-    return address.fill(Map.of("host", node.host(), "port", node.port()), UnaryOperator.identity());
+  private String url(HostPort node, Map<String, Object> kept) {
+    Map<String, Object> values = new HashMap<>(kept);
+    values.putAll(Map.of("host", node.host(), "port", node.port()));
+    return address.fill(values, UnaryOperator.identity());
   }
 
   private synchronized Driver driver() {
@@ -93,7 +99,7 @@ final class JdbcDriver {
 
   private Driver load() throws IOException, SQLException {
     for (Driver each : ServiceLoader.load(Driver.class, loader())) {
-      if (each.acceptsURL(url(new HostPort("localhost", 1)))) {
+      if (each.acceptsURL(address.fill(any -> any.name().equals("host") ? "localhost" : "1"))) {
         return each;
       }
     }

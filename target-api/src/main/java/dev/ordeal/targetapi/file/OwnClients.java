@@ -35,11 +35,16 @@ record OwnClients(
     Function<String, Optional<String>> unusable,
     Supplier<List<Path>> libraries,
     Optional<String> program,
-    Optional<String> promisedLevel)
+    Optional<String> promisedLevel,
+    TrialSetup setup)
     implements LargeValueTarget, TransactionalTarget {
   static final String PORT = "client";
 
   private static final long READ_SECONDS = 5;
+
+  /** A program must start before it can read. */
+  private static final long PROGRAM_SECONDS = 15;
+
   private static final String READY_KEY = "ordeal" + UUID.randomUUID().toString().substring(0, 8);
 
   @Override
@@ -78,12 +83,18 @@ record OwnClients(
     if (!functions.contains("read")) {
       return ReadyTest.accepts(view.address(PORT));
     }
-    Client client = clients.apply(view);
+    Client client = setup.takeProbe(view).orElseGet(() -> clients.apply(view));
     return client
         .invoke(new Operation("read", READY_KEY, null))
         .toCompletableFuture()
-        .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
-        .whenComplete((read, failure) -> client.close())
+        .orTimeout(program.isPresent() ? PROGRAM_SECONDS : READ_SECONDS, TimeUnit.SECONDS)
+        .whenComplete((read, failure) -> {
+          if (program.isPresent() && failure == null && read.type() == EventType.OK) {
+            setup.keepProbe(view, client);
+          } else {
+            client.close();
+          }
+        })
         .thenApply(read -> {
           if (read.type() != EventType.OK) {
             throw new IllegalStateException(

@@ -18,6 +18,7 @@ import java.io.Reader;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -50,11 +51,11 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
           "transfer",
           CheckedTarget.SETUP);
 
-  private final ProcessBuilder program;
+  private final Callable<ProcessBuilder> program;
   private final Exchange exchange = new Exchange();
   private long requests;
 
-  ProgramClient(ProcessBuilder program) {
+  ProgramClient(Callable<ProcessBuilder> program) {
     this.program = program;
   }
 
@@ -123,13 +124,16 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
   }
 
   @Override
-  protected Running connect() throws IOException {
-    return new Running(program.start());
+  protected Running connect() throws Exception {
+    return new Running(program.call().start());
   }
 
   @Override
   protected Object execute(Running running, Operation operation)
       throws IOException, InterruptedException, RefusedException {
+    if (operation.f().equals(TargetFile.START_PROGRAM.f())) {
+      return null;
+    }
     JsonNode answer = ask(running, operation);
     String error =
         Exchange.shortened(

@@ -31,7 +31,7 @@ record SqlApi(
    */
   private static final List<String> ROLLED_BACK = List.of("40001", "40P01", "25006");
 
-  static SqlApi read(Value section, Path folder) {
+  static SqlApi read(Value section, Path folder, List<String> kept) {
     Fields sql =
         section.fields(
             List.of(
@@ -66,7 +66,7 @@ record SqlApi(
       }
     }
     return new SqlApi(
-        new JdbcDriver(sql, folder),
+        new JdbcDriver(sql, folder, kept),
         RegisterCall.read(sql, SqlApi::statement),
         sql.optional("setup").stream()
             .flatMap(list -> list.list().stream())

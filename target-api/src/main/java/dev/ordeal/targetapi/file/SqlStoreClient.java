@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Executes the statements of an {@link SqlApi}, each operation in a transaction of its own. */
 final class SqlStoreClient extends TemplateClient<Connection> {
@@ -22,19 +23,26 @@ final class SqlStoreClient extends TemplateClient<Connection> {
 
   private final SqlApi api;
   private final HostPort node;
+  private final Supplier<Map<String, Object>> kept;
   private final SqlTransactions transactions;
 
-  SqlStoreClient(SqlApi api, boolean numbers, HostPort node, String workload) {
+  SqlStoreClient(
+      SqlApi api,
+      boolean numbers,
+      HostPort node,
+      String workload,
+      Supplier<Map<String, Object>> kept) {
     super(numbers);
     this.api = api;
     this.node = node;
+    this.kept = kept;
     this.transactions = new SqlTransactions(workload, this::read, this::write, this::append);
   }
 
   @Override
   protected Connection connect() throws SQLException {
     try {
-      return api.driver().connect(node);
+      return api.driver().connect(node, kept.get());
     } catch (SQLException e) {
       boolean refused = String.valueOf(e.getSQLState()).startsWith(UNAUTHORIZED);
       throw new SQLException(

@@ -3,18 +3,21 @@ package dev.ordeal.targetapi.file;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.history.Operation;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.targetapi.installed.SharedFiles;
 import dev.ordeal.targetapi.yaml.Fields;
 import dev.ordeal.targetapi.yaml.FileException;
 import dev.ordeal.targetapi.yaml.Value;
 import dev.ordeal.targetapi.yaml.Yaml;
+import dev.ordeal.workload.settings.Setting;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads a target file; {@code docs/schema/target.schema.json} is its schema. */
 public final class TargetFile {
@@ -32,6 +35,11 @@ public final class TargetFile {
           "node",
           "nodes",
           "form",
+          "after-start",
+          "leader",
+          "settings",
+          "promises",
+          "converges-within",
           "upgrade",
           "maintenance",
           "members",
@@ -39,6 +47,12 @@ public final class TargetFile {
           "one-log",
           "ready",
           "start-limit");
+
+  /** Makes the client of a {@code program} start its process. The program does not see it. */
+  public static final Operation START_PROGRAM = new Operation("start-program", "x", null);
+
+  /** What a target was read from, so that it can be read again with other settings. */
+  record Source(String path, Value root, Function<String, Target> builtIn, Variables variables) {}
 
   private TargetFile() {}
 
@@ -52,12 +66,31 @@ public final class TargetFile {
     return TargetAbilities.of(target).has(FileTarget.class);
   }
 
-  /** Returns whether a file describes the target, and has a {@link FormingClient}. */
+  /** Returns whether a file describes the target, and needs a {@link FormingClient}. */
   public static boolean formsCluster(Target target) {
     return TargetAbilities.of(target)
         .find(FileTarget.class)
-        .flatMap(file -> file.cluster().form())
+        .filter(FileTarget::needsSetup)
         .isPresent();
+  }
+
+  /** Returns whether a file describes the target, and each of its clients is a process. */
+  public static boolean hasClientPrograms(Target target) {
+    return TargetAbilities.of(target)
+        .find(FileTarget.class)
+        .flatMap(FileTarget::clientProgram)
+        .isPresent();
+  }
+
+  /**
+   * Returns a message about settings, after the position of those of the target's file if it has
+   * one.
+   */
+  public static String atSettings(Target target, String message) {
+    return TargetAbilities.of(target)
+        .find(FileTarget.class)
+        .map(file -> file.own().place().wrong(message).getMessage())
+        .orElse(message);
   }
 
   /** Returns whether a file describes the target, and takes the client of another target. */
@@ -84,31 +117,47 @@ public final class TargetFile {
   }
 
   static Target of(String path, Value root, Function<String, Target> builtIn, Variables variables) {
+    return of(new Source(path, root, builtIn, variables), Map.of());
+  }
+
+  static FileTarget of(Source source, Map<String, Object> chosen) {
+    Value root = source.root();
     if (root.isMapping() && root.entries().containsKey("services")) {
       throw root.wrong(
           "this is a Compose file: give it with --compose; ordeal init writes a target file for it");
     }
-    Path folder = Path.of(path).toAbsolutePath().getParent();
-    Value filled = root.withTexts(variables::filled);
-    Fields file = filled.document(StoredFormat.TARGET, KEYS);
+    Path folder = Path.of(source.path()).toAbsolutePath().getParent();
+    Value filled = root.withScalars(source.variables()::filled);
+    filled.document(StoredFormat.TARGET, KEYS);
+    FileSettings settings = FileSettings.read(filled, chosen);
+    Fields file = filled.withScalars(settings::filled).document(StoredFormat.TARGET, KEYS);
     if (CLIENTS.stream().filter(key -> file.optional(key).isPresent()).count() != 1) {
       throw file.wrong("give exactly one client: " + String.join(", ", CLIENTS));
     }
+    FileCluster cluster = FileCluster.read(file, folder);
+    TrialSetup setup = new TrialSetup();
     Target clients =
-        file.optional("built-in").isPresent() ? builtIn(file, builtIn) : own(file, folder);
+        file.optional("built-in").isPresent()
+            ? builtIn(file, source.builtIn())
+            : own(file, folder, cluster.kept(), setup);
+    settings.refuseAny(
+        Stream.concat(
+            cluster.kept().stream(), clients.settings().declared().stream().map(Setting::name)));
     Port usual = clientPort(clients).orElseThrow();
     int port = file.optional("port").map(TargetFile::port).orElse(usual.number());
     Map<String, Integer> nodePorts = new TreeMap<>();
     file.optional("ports")
         .ifPresent(all -> all.entries().forEach((name, each) -> nodePorts.put(name, port(each))));
     return new FileTarget(
-        path,
+        source,
+        settings,
+        setup,
         clients,
         new Port(usual.name(), port, Port.Role.CLIENT),
         nodePorts,
         file.optional("node").map(node -> NodeStart.read(node, folder)),
-        FileCluster.read(file, folder),
-        FileActions.read(file, folder),
+        cluster,
+        FileActions.read(file, folder, cluster.kept()),
         FilePromises.read(file),
         file.optional("ready").map(ReadyTest::read),
         file.optional("start-limit").map(Value::length).orElse(clients.startLimit()));
@@ -136,7 +185,7 @@ public final class TargetFile {
     return target;
   }
 
-  private static Target own(Fields file, Path folder) {
+  private static Target own(Fields file, Path folder, List<String> kept, TrialSetup setup) {
     int port = port(file.required("port"));
     boolean numbers =
         file.optional("values")
@@ -149,20 +198,26 @@ public final class TargetFile {
           .wrong("a store of numbers takes no texts: leave this or 'values' out");
     }
     if (file.optional("http").isPresent()) {
-      HttpApi api = HttpApi.read(file.required("http"));
+      HttpApi api = HttpApi.read(file.required("http"), kept);
       return new OwnClients(
           port,
           api.functions(),
           !numbers,
           bytes,
-          view -> new HttpStoreClient(api, numbers, view.address(OwnClients.PORT)),
+          view ->
+              new HttpStoreClient(
+                  api,
+                  numbers,
+                  view.address(OwnClients.PORT),
+                  () -> setup.values().at(view.node())),
           any -> Optional.empty(),
           List::of,
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          setup);
     }
     if (file.optional("sql").isPresent()) {
-      SqlApi api = SqlApi.read(file.required("sql"), folder);
+      SqlApi api = SqlApi.read(file.required("sql"), folder, kept);
       if (numbers && api.append().isPresent()) {
         throw file.required("values")
             .wrong("a store of numbers holds no lists: leave this or 'append' out");
@@ -172,22 +227,30 @@ public final class TargetFile {
           api.functions(),
           !numbers,
           bytes,
-          view -> new SqlStoreClient(api, numbers, view.address(OwnClients.PORT), view.workload()),
+          view ->
+              new SqlStoreClient(
+                  api,
+                  numbers,
+                  view.address(OwnClients.PORT),
+                  view.workload(),
+                  () -> setup.values().at(view.node())),
           api::refusal,
           api.driver()::jars,
           Optional.empty(),
-          api.isolation().map(stated -> stated.promised().word()));
+          api.isolation().map(stated -> stated.promised().word()),
+          setup);
     }
-    ClientProgram program = ClientProgram.read(file.required("program"), folder);
+    ClientProgram program = ClientProgram.read(file.required("program"), folder, kept);
     return new OwnClients(
         port,
         program.functions(),
         !numbers,
         bytes,
-        view -> new ProgramClient(program.process(view)),
+        view -> new ProgramClient(() -> program.process(view, setup.values().at(view.node()))),
         any -> program.refusal(),
         List::of,
         Optional.of(program.beside().words().get(0).scalar()),
-        Optional.empty());
+        Optional.empty(),
+        setup);
   }
 }

@@ -24,6 +24,11 @@ record Template(List<String> texts, List<Placeholder> placeholders) {
    */
   static final String NODES = "nodes";
 
+  private static final List<String> RESERVED =
+      List.of(
+          "host port node nodes addresses number data config folder key value expected version members change"
+              .split(" "));
+
   private static final String BASE64 = "base64";
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\$\\$\\{|\\$\\{([^}:]*)(?::([^}]*))?(}?)");
@@ -37,6 +42,9 @@ record Template(List<String> texts, List<Placeholder> placeholders) {
     /** Returns its value, encoded if the format says so. */
     Object in(Map<String, Object> values) {
       Object value = values.get(name);
+      if (value == null) {
+        throw new IllegalArgumentException("no step has kept a value for ${%s}".formatted(name));
+      }
       if (name.equals(NODES) && value instanceof List<?> nodes) {
         return nodes.stream()
             .map(node -> (format.isEmpty() ? "%" : format).replace("%", node.toString()))
@@ -46,6 +54,16 @@ record Template(List<String> texts, List<Placeholder> placeholders) {
           ? Base64.getEncoder().encodeToString(value.toString().getBytes(StandardCharsets.UTF_8))
           : value;
     }
+  }
+
+  /** Returns the name that a file gives to a setting or a kept value, if no placeholder has it. */
+  static String ownName(String name, Value place) {
+    if (!name.matches("[a-z][a-z0-9-]*")) {
+      throw place.wrong("expected a name of small letters, digits and '-' for this");
+    } else if (RESERVED.contains(name)) {
+      throw place.wrong("${%s} is a placeholder already: choose another name".formatted(name));
+    }
+    return name;
   }
 
   /** Reads a text, number or flag in which these names may occur. */

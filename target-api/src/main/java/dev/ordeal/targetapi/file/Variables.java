@@ -2,6 +2,7 @@ package dev.ordeal.targetapi.file;
 
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.targetapi.yaml.Value;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -83,6 +84,22 @@ record Variables(Map<String, String> environment) {
     }
     Secrets.remember(value);
     return value;
+  }
+
+  /** Escapes a value for a text below these keys, so that it is not taken for a placeholder. */
+  static String escaped(String keys, String value) {
+    return LITERAL.matcher(keys).matches() ? value : value.replace("${", "$${");
+  }
+
+  /** Returns the variables that a text names, with their values; one that is not set is empty. */
+  Map<String, String> usedIn(Value text) {
+    Map<String, String> used = new HashMap<>();
+    VARIABLE
+        .matcher(text.scalar())
+        .results()
+        .filter(found -> found.group(1) != null)
+        .forEach(found -> used.put(found.group(1), environment.getOrDefault(found.group(1), "")));
+    return used;
   }
 
   /** Returns a filled text that is no template. Only a variable may leave it empty. */

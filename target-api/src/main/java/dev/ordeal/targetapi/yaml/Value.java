@@ -53,17 +53,18 @@ public final class Value {
   }
 
   /**
-   * Returns a copy in which each scalar other than a key has the text that a function gives it. A
-   * changed text of digits also counts as a whole number. Errors show the text as it was written.
+   * Returns a copy in which each scalar other than a key has the text, whole number or flag that a
+   * function gives it. A changed text of digits also counts as a whole number. Errors show the text
+   * as it was written.
    *
    * @param replacement gets the keys that lead to a scalar, as in {@code /sql/setup}, and the
    *     scalar
    */
-  public Value withTexts(BiFunction<String, Value, String> replacement) {
+  public Value withScalars(BiFunction<String, Value, ?> replacement) {
     return new Value(file, replaced("", node, replacement));
   }
 
-  private Node replaced(String keys, Node old, BiFunction<String, Value, String> replacement) {
+  private Node replaced(String keys, Node old, BiFunction<String, Value, ?> replacement) {
     if (old instanceof MappingNode mapping) {
       List<NodeTuple> entries =
           mapping.getValue().stream()
@@ -87,12 +88,14 @@ public final class Value {
           old.getTag(), true, elements, list.getFlowStyle(), old.getStartMark(), old.getEndMark());
     }
     Value written = new Value(file, old);
-    String text = replacement.apply(keys, written);
-    if (text.equals(written.scalar())) {
+    Object next = replacement.apply(keys, written);
+    if (next.equals(written.scalar())) {
       return old;
     }
-    Node changed = written.withText(text).node;
-    changed.setProperty(WRITTEN, written.scalar());
+    Node changed = written.withText(next.toString()).node;
+    changed.setTag(next instanceof Boolean ? Tag.BOOL : next instanceof Long ? Tag.INT : Tag.STR);
+    changed.setProperty(
+        WRITTEN, written.isReplaced() ? old.getProperty(WRITTEN) : written.scalar());
     return changed;
   }
 
@@ -100,7 +103,7 @@ public final class Value {
     return keys + "/" + (entry.getKeyNode() instanceof ScalarNode key ? key.getValue() : "");
   }
 
-  /** Returns whether {@link #withTexts} has changed this scalar. */
+  /** Returns whether {@link #withScalars} has changed this scalar. */
   public boolean isReplaced() {
     return node.getProperty(WRITTEN) != null;
   }

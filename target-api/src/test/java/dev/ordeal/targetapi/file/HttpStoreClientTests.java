@@ -82,7 +82,9 @@ class HttpStoreClientTests {
         });
     server.start();
     HostPort address = new HostPort(loopback.getHostAddress(), server.getAddress().getPort());
-    client = new HttpStoreClient(HttpApi.read(Yaml.parse("t.yml", API)), false, address);
+    client =
+        new HttpStoreClient(
+            HttpApi.read(Yaml.parse("t.yml", API), List.of()), false, address, Map::of);
   }
 
   @AfterEach
@@ -202,9 +204,10 @@ class HttpStoreClientTests {
     try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Client writer =
             new HttpStoreClient(
-                HttpApi.read(Yaml.parse("t.yml", API)),
+                HttpApi.read(Yaml.parse("t.yml", API), List.of()),
                 false,
-                new HostPort(plain.getInetAddress().getHostAddress(), plain.getLocalPort()))) {
+                new HostPort(plain.getInetAddress().getHostAddress(), plain.getLocalPort()),
+                Map::of)) {
       plain.setSoTimeout(60_000);
       CompletionStage<Completion> write = writer.invoke(new Operation("write", "k", 1));
       answer(plain, "HTTP/1.0 200 OK\r\n\r\n{");

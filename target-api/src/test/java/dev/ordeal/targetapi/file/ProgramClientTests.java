@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProgramClientTests {
   private static Client answering(String line) {
     return new ProgramClient(
-        new ProcessBuilder("sh", "-c", "while read -r request; do echo \"$0\"; done", line));
+        () -> new ProcessBuilder("sh", "-c", "while read -r request; do echo \"$0\"; done", line));
   }
 
   private static Completion invoke(Client client, String f) {
@@ -57,7 +57,7 @@ class ProgramClientTests {
   @Test
   void a_program_that_ends_leaves_the_outcome_unknown_and_its_last_words() {
     ProcessBuilder program = new ProcessBuilder("sh", "-c", "read -r line; echo oops >&2; exit 3");
-    try (Client client = new ProgramClient(program)) {
+    try (Client client = new ProgramClient(() -> program)) {
       assertThat(invoke(client, "write"))
           .isEqualTo(Completion.info(1L, "the program ended with exit code 3: oops"));
     }

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,8 +34,8 @@ class SqlStoreClientTests {
   private static final String TOO_LONG = "x".repeat(40);
 
   private static Client client(String yaml) {
-    SqlApi api = SqlApi.read(Yaml.parse("t.yml", yaml), Path.of("."));
-    Client client = new SqlStoreClient(api, false, new HostPort("store", 1), "register");
+    SqlApi api = SqlApi.read(Yaml.parse("t.yml", yaml), Path.of("."), List.of());
+    Client client = new SqlStoreClient(api, false, new HostPort("store", 1), "register", Map::of);
     assertThat(invoke(client, "setup", null, null)).isEqualTo(Completion.ok(null));
     return client;
   }
@@ -69,10 +70,11 @@ class SqlStoreClientTests {
 
   @Test
   void a_wrong_password_is_a_refused_login() throws SQLException {
-    SqlApi api = SqlApi.read(Yaml.parse("t.yml", API), Path.of("."));
-    try (Connection creator = api.driver().connect(new HostPort("locked", 1));
+    SqlApi api = SqlApi.read(Yaml.parse("t.yml", API), Path.of("."), List.of());
+    try (Connection creator = api.driver().connect(new HostPort("locked", 1), Map.of());
         Statement statement = creator.createStatement();
-        Client client = new SqlStoreClient(api, false, new HostPort("locked", 1), "register")) {
+        Client client =
+            new SqlStoreClient(api, false, new HostPort("locked", 1), "register", Map::of)) {
       statement.execute("SET PASSWORD 'other'");
 
       assertThat(invoke(client, "read", "k", null).error())

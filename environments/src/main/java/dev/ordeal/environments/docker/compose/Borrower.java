@@ -41,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
 
@@ -339,7 +340,9 @@ public record Borrower(
         commands,
         guard,
         new RealCluster(
-            target,
+            TargetAbilities.of(target)
+                .withServices(
+                    borrowed.loans().stream().collect(Collectors.toMap(Loan::node, Loan::service))),
             nodes,
             List.of(plan.nodes()),
             links,

@@ -4,6 +4,7 @@ import dev.ordeal.environments.ClusterActions;
 import dev.ordeal.environments.Unready;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.ServicesTarget;
@@ -94,6 +95,13 @@ final class ClientHost {
   /** Asks the node for the leader of each group; an empty map if it does not answer in time. */
   CompletableFuture<Map<String, String>> leaders(String node) {
     return ask("leaders " + node, () -> target.leaders(view(node)), Map.of());
+  }
+
+  /** Begins the steps that follow a node's start. */
+  void started(String node) {
+    FreshTarget.described(target)
+        .filter(DescribedTarget::hasStepsAfterStart)
+        .ifPresent(file -> run("after start " + node, () -> file.started(view(node))));
   }
 
   /** Sends the request of an action, which has its own time limit. */

@@ -5,6 +5,7 @@ import dev.ordeal.environments.ClusterPlan;
 import dev.ordeal.environments.Containers;
 import dev.ordeal.environments.Deployment;
 import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.ErrorLines;
 import dev.ordeal.environments.HarnessId;
 import dev.ordeal.environments.InterruptedStart;
 import dev.ordeal.environments.NodeFiles;
@@ -31,6 +32,7 @@ import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.report.search.Connection;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
@@ -63,6 +65,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -490,6 +493,29 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public String symptoms(String node) {
     return machines.get(node).symptoms();
+  }
+
+  @Override
+  public Optional<String> wrongDate() {
+    return quote(log -> StartDate.complaintIn(log, world.date()));
+  }
+
+  @Override
+  public Optional<String> lastError() {
+    return quote(ErrorLines::lastError);
+  }
+
+  private Optional<String> quote(Function<String, Optional<String>> finder) {
+    return machines.values().stream()
+        .flatMap(machine ->
+            finder
+                .apply(
+                    machine.printed().stream()
+                        .map(Containers.LogEntry::text)
+                        .collect(Collectors.joining("\n")))
+                .map(line -> machine.name() + " has logged: " + Secrets.masked(line))
+                .stream())
+        .findFirst();
   }
 
   /** Notes that a test fails because of a node. */

@@ -337,6 +337,9 @@ final class JvmMachine implements Machine {
       }
       command.start(host, log(), code -> ended(number, code));
       hooks.run();
+      if (number > 1) {
+        clients.started(host.name());
+      }
       health =
           command
               .container()

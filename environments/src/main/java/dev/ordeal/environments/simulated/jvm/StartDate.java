@@ -1,6 +1,7 @@
 package dev.ordeal.environments.simulated.jvm;
 
 import dev.ordeal.environments.EnvironmentException;
+import dev.ordeal.environments.ErrorLines;
 import dev.ordeal.environments.compose.ComposeTarget;
 import dev.ordeal.environments.simulated.container.ContainerSpec;
 import dev.ordeal.environments.simulated.container.Volumes;
@@ -10,6 +11,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.linux.Mount;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -30,6 +32,10 @@ public final class StartDate {
 
   private static final Pattern PATH = Pattern.compile("(?<![\\w./-])/[\\w./@+-]++");
 
+  private static final Pattern DATED = Pattern.compile("(?i)cert|x509|licen[cs]e");
+  private static final Pattern OUT_OF_DATE =
+      Pattern.compile("(?i)not ?yet ?valid|not valid (yet|before|until)|expired|in the future");
+
   private StartDate() {}
 
   /** Returns the date that a world has or a target needs as a setting; none for the usual one. */
@@ -46,6 +52,17 @@ public final class StartDate {
     return newestOf(target)
         .filter(newest -> newest.firstDay().isAfter(date))
         .flatMap(newest -> newest.note(date, "--date"));
+  }
+
+  /** Quotes the last line of a log that rejects a date, and suggests another one. */
+  static Optional<String> complaintIn(String log, LocalDate start) {
+    return log.lines()
+        .filter(line -> DATED.matcher(line).find() && OUT_OF_DATE.matcher(line).find())
+        .reduce((earlier, later) -> later)
+        .flatMap(ErrorLines::quoted)
+        .map(line ->
+            "%s. Simulated clocks start on %s, so give --date a day on which it is valid, such as --date=%s"
+                .formatted(line, start, LocalDate.now(ZoneOffset.UTC).plusDays(1)));
   }
 
   static Optional<NewCertificate> newestOf(Target target) {

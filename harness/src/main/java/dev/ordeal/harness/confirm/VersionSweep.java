@@ -1,4 +1,4 @@
-package dev.ordeal.search.confirm;
+package dev.ordeal.harness.confirm;
 
 import static dev.ordeal.runner.scenario.ScenarioVariants.seeded;
 

@@ -1,9 +1,10 @@
-package dev.ordeal.search.confirm;
+package dev.ordeal.harness.confirm;
 
 import dev.ordeal.environments.Deployment;
 import dev.ordeal.environments.Liveness;
 import dev.ordeal.environments.compose.ComposeTarget;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.confirm.HeldThreads.Armed;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
@@ -16,7 +17,6 @@ import dev.ordeal.runner.SimulatedState;
 import dev.ordeal.runner.Stage;
 import dev.ordeal.runner.phases.Victims;
 import dev.ordeal.runner.scenario.NodeMapping;
-import dev.ordeal.search.confirm.HeldThreads.Armed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

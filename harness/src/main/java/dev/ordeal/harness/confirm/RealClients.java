@@ -1,4 +1,4 @@
-package dev.ordeal.search.confirm;
+package dev.ordeal.harness.confirm;
 
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;

@@ -1,4 +1,4 @@
-package dev.ordeal.search.confirm;
+package dev.ordeal.harness.confirm;
 
 import dev.ordeal.runner.SimulatedState.TimedEvent;
 import dev.ordeal.runner.phases.Victims;
