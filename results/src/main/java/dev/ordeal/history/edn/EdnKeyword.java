@@ -1,16 +1,14 @@
 package dev.ordeal.history.edn;
 
-import java.util.Objects;
-
 /**
  * Names something, as {@code :read} does.
  *
  * @param name without the colon
  */
 public record EdnKeyword(String name) {
-  /** Rejects a missing name. */
+  /** Interns the name, so that {@link KeywordMap} can compare names by their identity. */
   public EdnKeyword {
-    Objects.requireNonNull(name, "name");
+    name = name.intern();
   }
 
   /** Written out, since the generated one is slow without the optimizing compiler. */

@@ -21,6 +21,7 @@ public final class EdnReader {
   public static final Object END = new Object();
 
   private static final Object DISCARDED = new Object();
+  private static final int USUAL_FORMS_OF_MAP = 18;
 
   private final EdnInput in;
   private final EdnTokens tokens;
@@ -96,7 +97,7 @@ public final class EdnReader {
         while (in.peek() != '\n' && in.peek() != EdnInput.END) {
           in.take();
         }
-      } else if (c == ',' || Character.isWhitespace(c)) {
+      } else if (c == ' ' || c == ',' || (c != ':' && Character.isWhitespace(c))) {
         in.take();
       } else {
         return;
@@ -142,7 +143,7 @@ public final class EdnReader {
 
   private List<Object> elements(char end, int depth) throws IOException {
     in.take();
-    List<Object> elements = new ArrayList<>();
+    List<Object> elements = new ArrayList<>(end == '}' ? USUAL_FORMS_OF_MAP : 2);
     while (true) {
       skipBlanks(depth + 1);
       int c = in.peek();
@@ -167,6 +168,10 @@ public final class EdnReader {
     List<Object> elements = elements('}', depth);
     if (elements.size() % 2 != 0) {
       throw in.broken("a map has " + elements.size() + " forms; it must have a value for each key");
+    }
+    Map<Object, Object> small = KeywordMap.of(elements);
+    if (small != null) {
+      return small;
     }
     Map<Object, Object> map = new LinkedHashMap<>();
     for (int i = 0; i < elements.size(); i += 2) {
