@@ -19,6 +19,7 @@ import dev.ordeal.runner.phases.ClusterStartup;
 import dev.ordeal.runner.phases.Doubt;
 import dev.ordeal.runner.phases.FileJournal;
 import dev.ordeal.runner.phases.FinalPhase;
+import dev.ordeal.runner.phases.LivenessFailure;
 import dev.ordeal.runner.phases.NemesisProcess;
 import dev.ordeal.runner.phases.ProgramStarts;
 import dev.ordeal.runner.phases.Readiness;
@@ -307,7 +308,17 @@ final class TrialRunner {
       connections = programs.connections();
     }
     Optional<ObservedViolation> ofCluster =
-        stalls.failure().or(() -> finalPhase.flatMap(FinalPhase::violation));
+        stalls
+            .failure()
+            .filter(stall -> !mayBeDueToStep(stall))
+            .or(() -> finalPhase.flatMap(FinalPhase::violation));
+    if (stalls.failure().filter(this::mayBeDueToStep).isPresent()) {
+      all.addFirst(
+          Doubt.of(
+              "A node did not serve, perhaps because of the file: "
+                  + startup.unfinishedStep().orElseThrow()
+                  + "."));
+    }
     List<String> warnings = new ArrayList<>(deployment.warnings());
     stalls.unpromised().ifPresent(warnings::add);
     finalPhase.flatMap(FinalPhase::warning).ifPresent(warnings::add);
@@ -330,12 +341,19 @@ final class TrialRunner {
         refusedShortcuts);
   }
 
+  /** A node that was never unsealed is right not to serve. */
+  private boolean mayBeDueToStep(ObservedViolation stall) {
+    return startup.unfinishedStep().isPresent()
+        && LivenessFailure.isStall(stall.violation().invariant());
+  }
+
   /** Returns observations that weaken the verdict, in words. */
   List<String> remarks() {
     List<String> all = new ArrayList<>(driver.result().remarks());
     running.ifPresent(trial -> all.addAll(trial.nemesis().remarks()));
     all.addAll(stalls.lateRecoveries());
     finalPhase.map(FinalPhase::remarks).ifPresent(all::addAll);
+    startup.unfinishedStep().ifPresent(all::add);
     all.addAll(clientPrograms.remarks());
     all.addAll(remarks);
     return all;

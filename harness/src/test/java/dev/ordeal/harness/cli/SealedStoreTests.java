@@ -175,6 +175,21 @@ class SealedStoreTests {
   }
 
   @Test
+  void a_node_that_the_file_fails_to_unseal_again_is_not_blamed() throws IOException {
+    String once = STORE.replace("after-start: {", "after-start:\n  - {request: GET /fresh}\n  - {");
+
+    Result result =
+        test(
+            once,
+            "--on=sim --nemesis=kill@1s+1s --time-limit=3s --rate=3 --clients=1 --set=patience=2s");
+
+    assertThat(Result.unwrapped(result.out()))
+        .as(result.err())
+        .contains("perhaps because of the file", "'after-start' has not succeeded on n1: HTTP 409");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+  }
+
+  @Test
   void an_unknown_setting_gets_the_position_of_the_known_ones() throws IOException {
     assertThat(test(STORE, "--on=local --set=reeds=frozen").err())
         .hasLineCount(1)

@@ -17,6 +17,8 @@ class Store(BaseHTTPRequestHandler):
     def do_GET(self):
         if self.path == "/leader":
             return self.answer(200, json.dumps({"address": f"http://{leader}:{port}"}))
+        if self.path == "/fresh":
+            return self.answer(409 if os.path.exists(data + "/mounted") else 200, "{}")
         self.serve(None)
 
     def do_PUT(self):

@@ -8,9 +8,7 @@ import dev.ordeal.check.anomaly.Anomaly.Involved;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.Event;
-import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
-import dev.ordeal.search.explorer.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +44,7 @@ public final class Convergence implements Checker {
     for (Event event : history.events()) {
       if (event.isNemesis()) {
         healedAt = Math.max(healedAt, event.time());
-        String f = event.type() == EventType.INVOKE ? event.operation().f() : "";
+        String f = event.operation().f();
         inForce +=
             f.startsWith("start") || f.equals("heal-core")
                 ? 1

@@ -5,7 +5,6 @@ import dev.ordeal.check.anomaly.Anomaly.Involved;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.Call;
 import dev.ordeal.model.Action;
-import dev.ordeal.search.explorer.Finding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

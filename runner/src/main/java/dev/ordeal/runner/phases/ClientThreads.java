@@ -268,7 +268,7 @@ public final class ClientThreads {
     scheduler.schedule(
         scheduler.now() + programs.pauseNanos(),
         () -> {
-          if (!closed && slot.process == process) {
+          if (!closed && slot.process == process && slot.current == null) {
             setFree(slot, true);
             pump();
           }

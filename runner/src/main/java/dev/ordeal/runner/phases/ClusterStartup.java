@@ -48,6 +48,7 @@ public final class ClusterStartup {
   /** It stays open for the whole trial, since steps also follow a node's later starts. */
   private Optional<Client> forming = Optional.empty();
 
+  private Optional<String> unfinishedStep = Optional.empty();
   private boolean isForming;
   private boolean isCheckingClient;
   private boolean hasExplained;
@@ -155,7 +156,15 @@ public final class ClusterStartup {
     }
   }
 
+  /** Says which step after a node's start had not succeeded when the trial ended. */
+  public Optional<String> unfinishedStep() {
+    return unfinishedStep;
+  }
+
   public void close() {
+    if (forming.orElse(null) instanceof CheckedTarget.Witness steps) {
+      unfinishedStep = Optional.of(steps.lastExchange()).filter(words -> !words.isEmpty());
+    }
     forming.ifPresent(Client::close);
     forming = Optional.empty();
     check.ifPresent(ClientCheck::close);

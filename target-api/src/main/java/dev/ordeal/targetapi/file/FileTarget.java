@@ -212,10 +212,7 @@ record FileTarget(
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    Optional<String> unfinished = setup.unfinished(view.node());
-    if (unfinished.isPresent()) {
-      return CompletableFuture.failedStage(new IllegalStateException(unfinished.get()));
-    } else if (readyTest.isEmpty()) {
+    if (readyTest.isEmpty()) {
       return clients.ready(view);
     }
     CompletionStage<Boolean> tested = readyTest.get().ask(view.address(port.name()));

@@ -1,5 +1,6 @@
 package dev.ordeal.targetapi.file;
 
+import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Probe;
@@ -22,7 +23,7 @@ import java.util.function.UnaryOperator;
  * Forms the cluster of a target file, and checks that a node names the leader. A failure has the
  * whole message for the user. Closing the client ends all steps of the trial.
  */
-public final class FormingClient implements Client {
+public final class FormingClient implements Client, CheckedTarget.Witness {
   /** The process for which a target file's target creates this client. No trial has so many. */
   public static final int PROCESS = Integer.MAX_VALUE / 2;
 
@@ -167,6 +168,12 @@ public final class FormingClient implements Client {
     } catch (IOException e) {
       throw new IOException(node + " does not listen: " + e.getMessage(), e);
     }
+  }
+
+  /** Says which step of a node's latest start has not succeeded; empty if all have. */
+  @Override
+  public String lastExchange() {
+    return unfinished().orElse("");
   }
 
   @Override
