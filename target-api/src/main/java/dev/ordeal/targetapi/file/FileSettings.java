@@ -53,10 +53,9 @@ record FileSettings(Value place, Settings values) {
   Object filled(String keys, Value text) {
     Map<String, Object> all = values.toJson();
     Matcher uses = USE.matcher(text.scalar());
-    if (uses.matches()
-        && all.get(uses.group(1)) instanceof Object typed
-        && !(typed instanceof String)) {
-      return typed;
+    Object whole = uses.matches() ? all.get(uses.group(1)) : null;
+    if (whole instanceof Long || whole instanceof Boolean) {
+      return whole;
     }
     String filled =
         uses.replaceAll(use ->

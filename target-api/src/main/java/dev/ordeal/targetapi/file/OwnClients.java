@@ -35,8 +35,7 @@ record OwnClients(
     Function<String, Optional<String>> unusable,
     Supplier<List<Path>> libraries,
     Optional<String> program,
-    Optional<String> promisedLevel,
-    TrialSetup setup)
+    Optional<String> promisedLevel)
     implements LargeValueTarget, TransactionalTarget {
   static final String PORT = "client";
 
@@ -83,18 +82,12 @@ record OwnClients(
     if (!functions.contains("read")) {
       return ReadyTest.accepts(view.address(PORT));
     }
-    Client client = setup.takeProbe(view).orElseGet(() -> clients.apply(view));
+    Client client = clients.apply(view);
     return client
         .invoke(new Operation("read", READY_KEY, null))
         .toCompletableFuture()
         .orTimeout(program.isPresent() ? PROGRAM_SECONDS : READ_SECONDS, TimeUnit.SECONDS)
-        .whenComplete((read, failure) -> {
-          if (program.isPresent() && failure == null && read.type() == EventType.OK) {
-            setup.keepProbe(view, client);
-          } else {
-            client.close();
-          }
-        })
+        .whenComplete((read, failure) -> client.close())
         .thenApply(read -> {
           if (read.type() != EventType.OK) {
             throw new IllegalStateException(

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.CheckedTarget;
+import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.Operation;
@@ -16,7 +17,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +29,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Passes each operation to a program of its own as a line of JSON, and reads one line back. */
-final class ProgramClient extends BlockingClient<ProgramClient.Running>
+final class ProgramClient extends BlockingClient<ProgramClient.Lease>
     implements CheckedTarget.Witness {
   private static final Log LOG = Log.of(ProgramClient.class);
 
@@ -51,19 +54,67 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
           "transfer",
           CheckedTarget.SETUP);
 
+  /** After any other function, a program may hold a lock or messages of its client. */
+  private static final Set<String> STATELESS =
+      Set.of("read", "read-local", "write", "cas", "delete", CheckedTarget.SETUP);
+
   private final Callable<ProcessBuilder> program;
   private final Exchange exchange = new Exchange();
-  private long requests;
+  private final IdlePrograms idle;
+  private final ClientView view;
 
-  ProgramClient(Callable<ProcessBuilder> program) {
+  ProgramClient(Callable<ProcessBuilder> program, IdlePrograms idle, ClientView view) {
     this.program = program;
+    this.idle = idle;
+    this.view = view;
+  }
+
+  /** A process for as long as this client uses it. */
+  final class Lease implements AutoCloseable {
+    private final Running running;
+
+    /** Whether another client could use the process as it is. */
+    private boolean isReusable = true;
+
+    private boolean isAsking;
+    private boolean isClosed;
+
+    Lease(Running running) {
+      this.running = running;
+    }
+
+    synchronized void asking(Operation operation) throws IOException {
+      if (isClosed) {
+        throw new IOException("the client is closed");
+      }
+      isAsking = true;
+      isReusable &= STATELESS.contains(operation.f());
+    }
+
+    synchronized void answered(boolean isOk) {
+      isAsking = false;
+      running.failures = isOk ? 0 : running.failures + 1;
+      if (isOk) {
+        idle.succeeded(view);
+      }
+    }
+
+    @Override
+    public synchronized void close() {
+      isClosed = true;
+      if (isAsking || !isReusable || !idle.keeps(view, running, running.failures)) {
+        running.kill();
+      }
+    }
   }
 
   /** A process of the program. Its standard error goes to the log. */
-  static final class Running implements AutoCloseable {
+  static final class Running {
     private final Process process;
     private final Thread errors = new Thread(this::logErrors, "client-stderr");
     private volatile String lastError = "";
+    private long requests;
+    private int failures;
 
     Running(Process process) {
       this.process = process;
@@ -117,24 +168,26 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
       }
     }
 
-    @Override
-    public void close() {
+    void kill() {
       ProcessTree.kill(process);
     }
   }
 
   @Override
-  protected Running connect() throws Exception {
-    return new Running(program.call().start());
+  protected Lease connect() throws Exception {
+    Optional<Running> earlier = idle.take(view).filter(each -> each.process.isAlive());
+    return new Lease(earlier.isPresent() ? earlier.get() : new Running(program.call().start()));
   }
 
   @Override
-  protected Object execute(Running running, Operation operation)
+  protected Object execute(Lease lease, Operation operation)
       throws IOException, InterruptedException, RefusedException {
     if (operation.f().equals(TargetFile.START_PROGRAM.f())) {
       return null;
     }
-    JsonNode answer = ask(running, operation);
+    lease.asking(operation);
+    JsonNode answer = ask(lease.running, operation);
+    lease.answered(List.of("ok", "mismatch").contains(answer.path("type").asString("")));
     String error =
         Exchange.shortened(
             LoginErrors.marked(answer.path("error").asString("the program gave no error")));
@@ -167,7 +220,7 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
   private JsonNode ask(Running running, Operation operation)
       throws IOException, InterruptedException {
     Map<String, Object> fields = new HashMap<>();
-    fields.put("id", ++requests);
+    fields.put("id", ++running.requests);
     fields.put("f", operation.f());
     fields.put("key", operation.key() == null ? "x" : operation.key());
     fields.put("value", operation.value());
@@ -181,7 +234,8 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
     } catch (JacksonException e) {
       throw new IOException("the answer is not JSON; print everything else to standard error", e);
     }
-    if (!answer.path("id").isIntegralNumber() || answer.path("id").longValue() != requests) {
+    if (!answer.path("id").isIntegralNumber()
+        || answer.path("id").longValue() != running.requests) {
       throw new IOException("the answer does not have the \"id\" of the request");
     }
     return answer;

@@ -213,8 +213,7 @@ public final class TargetFile {
           any -> Optional.empty(),
           List::of,
           Optional.empty(),
-          Optional.empty(),
-          setup);
+          Optional.empty());
     }
     if (file.optional("sql").isPresent()) {
       SqlApi api = SqlApi.read(file.required("sql"), folder, kept);
@@ -237,8 +236,7 @@ public final class TargetFile {
           api::refusal,
           api.driver()::jars,
           Optional.empty(),
-          api.isolation().map(stated -> stated.promised().word()),
-          setup);
+          api.isolation().map(stated -> stated.promised().word()));
     }
     ClientProgram program = ClientProgram.read(file.required("program"), folder, kept);
     return new OwnClients(
@@ -246,11 +244,14 @@ public final class TargetFile {
         program.functions(),
         !numbers,
         bytes,
-        view -> new ProgramClient(() -> program.process(view, setup.values().at(view.node()))),
+        view ->
+            new ProgramClient(
+                () -> program.process(view, setup.values().at(view.node())),
+                setup.programs(),
+                view),
         any -> program.refusal(),
         List::of,
         Optional.of(program.beside().words().get(0).scalar()),
-        Optional.empty(),
-        setup);
+        Optional.empty());
   }
 }

@@ -3,17 +3,15 @@ package dev.ordeal.targetapi.file;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
-import dev.ordeal.workload.Client;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the steps of a target file have done in one trial, and the probes that it keeps.
+ * What the steps of a target file have done in one trial, and its idle client programs.
  * Thread-safe.
  */
 final class TrialSetup {
@@ -30,34 +28,25 @@ final class TrialSetup {
 
   private final KeptValues values = new KeptValues();
   private final Map<String, Start> starts = new ConcurrentHashMap<>();
-  private final Map<ClientView, Client> probes = new LinkedHashMap<>();
+  private final IdlePrograms programs = new IdlePrograms();
   private volatile boolean isOpen;
 
   KeptValues values() {
     return values;
   }
 
+  IdlePrograms programs() {
+    return programs;
+  }
+
   void open() {
     isOpen = true;
+    programs.open();
   }
 
-  synchronized void close() {
+  void close() {
     isOpen = false;
-    probes.values().forEach(Client::close);
-    probes.clear();
-  }
-
-  /**
-   * Returns the client that has last shown a node to be ready, so that no new program must start.
-   */
-  synchronized Optional<Client> takeProbe(ClientView view) {
-    return Optional.ofNullable(probes.remove(view));
-  }
-
-  synchronized void keepProbe(ClientView view, Client probe) {
-    if (!isOpen || probes.putIfAbsent(view, probe) != null) {
-      probe.close();
-    }
+    programs.close();
   }
 
   /**

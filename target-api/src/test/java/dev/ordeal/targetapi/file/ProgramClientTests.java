@@ -2,20 +2,28 @@ package dev.ordeal.targetapi.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the answers of a client program mean. */
 class ProgramClientTests {
+  private static final ClientView VIEW = new ClientView("n1", "register", Map.of("n1", Map.of()));
+
   private static Client answering(String line) {
     return new ProgramClient(
-        () -> new ProcessBuilder("sh", "-c", "while read -r request; do echo \"$0\"; done", line));
+        () -> new ProcessBuilder("sh", "-c", "while read -r request; do echo \"$0\"; done", line),
+        new IdlePrograms(),
+        VIEW);
   }
 
   private static Completion invoke(Client client, String f) {
@@ -57,7 +65,7 @@ class ProgramClientTests {
   @Test
   void a_program_that_ends_leaves_the_outcome_unknown_and_its_last_words() {
     ProcessBuilder program = new ProcessBuilder("sh", "-c", "read -r line; echo oops >&2; exit 3");
-    try (Client client = new ProgramClient(() -> program)) {
+    try (Client client = new ProgramClient(() -> program, new IdlePrograms(), VIEW)) {
       assertThat(invoke(client, "write"))
           .isEqualTo(Completion.info(1L, "the program ended with exit code 3: oops"));
     }
@@ -76,5 +84,47 @@ class ProgramClientTests {
         answering("{\"id\": 1, \"type\": \"fail\", \"error\": \"" + error + "\"}")) {
       assertThat(RefusedLogin.isIn(invoke(client, "read").error())).isEqualTo(refused);
     }
+  }
+
+  /** Has clients send one operation each, and returns how many programs they have started. */
+  private static int starts(int clients, String f, String type) throws Exception {
+    ProcessBuilder program =
+        new ProcessBuilder(
+            "sh",
+            "-c",
+            "while read -r _; do echo \"{\\\"id\\\": $((n += 1)), \\\"type\\\": \\\"$0\\\"}\"; done",
+            type);
+    AtomicInteger starts = new AtomicInteger();
+    IdlePrograms idle = new IdlePrograms();
+    idle.open();
+    ProgramClient client =
+        new ProgramClient(
+            () -> {
+              starts.incrementAndGet();
+              return program;
+            },
+            idle,
+            VIEW);
+    try (client) {
+      for (int i = 0; i < clients; i++) {
+        try (ProgramClient.Lease lease = client.connect()) {
+          client.execute(lease, new Operation(f, "k", 1));
+        } catch (IOException unknown) {
+          assertThat(unknown).hasMessage("the program gave no error");
+        }
+      }
+    } finally {
+      idle.close();
+    }
+    return starts.get();
+  }
+
+  @Test
+  void a_program_serves_later_clients_unless_it_may_hold_a_lock_or_a_broken_connection()
+      throws Exception {
+    assertThat(starts(5, "write", "ok")).isOne();
+    assertThat(starts(5, "release", "ok")).isEqualTo(5);
+    assertThat(starts(2, "write", "info")).isEqualTo(2);
+    assertThat(starts(60, "write", "info")).isEqualTo(6);
   }
 }
