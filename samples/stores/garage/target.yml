@@ -3,8 +3,8 @@ settings: {mode: consistent}
 promises: regular
 port: 3900
 nodes: 3
-survives:
-  nodes: minority
+# With these settings, SQLite may lose the last writes in a loss of power.
+survives: {faults: [kill, partition, pause, delay]}
 program:
   command: [python3, -S, client.py, "${host}:${port}", "${key-id}", "${secret}"]
   functions: [read, write]

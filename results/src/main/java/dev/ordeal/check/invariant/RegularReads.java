@@ -39,9 +39,9 @@ record RegularReads(boolean allowsStale) implements Invariant<RegularReads.Key> 
 
   @Override
   public Key count(List<Call> calls) {
-    // For each value, the writes that ended later than all that began before them.
+    // The writes of each value by their beginning. One that ends before an earlier one is left out.
     Map<Object, NavigableMap<Long, Call>> writes = new HashMap<>();
-    // By their end, the acknowledged writes that began later than all that ended before them.
+    // The acknowledged writes by their end. One that encloses another is left out.
     NavigableMap<Long, Call> newest = new TreeMap<>();
     for (Call call : calls) {
       if (!Sessions.reads(call) && call.outcome() != Call.Outcome.FAIL) {

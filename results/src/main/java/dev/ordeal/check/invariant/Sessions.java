@@ -35,7 +35,7 @@ final class Sessions implements Invariant<Sessions.Key> {
   /**
    * What a key shows: how many steps there were, and some that lead in a cycle.
    *
-   * @param ownReads how often a client read what it had just written
+   * @param ownReads how often a client read its own last write
    */
   record Key(int steps, int ownReads, List<Step> cycle) {}
 
