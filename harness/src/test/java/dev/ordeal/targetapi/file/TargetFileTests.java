@@ -151,6 +151,7 @@ class TargetFileTests {
     Variables others = new Variables(Map.of("PLAIN", "made-up-93", "MODE", "fast"));
 
     assertThat(recorded).doesNotContain("made-up");
+    assertThat(read("{built-in: paxos}").toString()).doesNotContain("made-up");
     assertThat(Fingerprint.differences(recorded, read(yaml))).isEmpty();
     assertThat(
             Fingerprint.differences(

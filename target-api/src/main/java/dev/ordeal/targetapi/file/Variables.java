@@ -102,6 +102,12 @@ record Variables(Map<String, String> environment) {
     return used;
   }
 
+  /** Leaves the values out, since a target that holds them may be printed. */
+  @Override
+  public String toString() {
+    return "the environment";
+  }
+
   /** Returns a filled text that is no template. Only a variable may leave it empty. */
   static String plain(Value text) {
     if (!text.isReplaced() && text.scalar().matches("\\$\\{\\w+(:-.*)?}")) {

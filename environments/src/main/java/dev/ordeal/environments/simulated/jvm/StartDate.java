@@ -32,7 +32,7 @@ public final class StartDate {
 
   private static final Pattern PATH = Pattern.compile("(?<![\\w./-])/[\\w./@+-]++");
 
-  private static final Pattern DATED = Pattern.compile("(?i)cert|x509|licen[cs]e");
+  private static final Pattern DATED = Pattern.compile("(?i)certificate|x509|licen[cs]e");
   private static final Pattern OUT_OF_DATE =
       Pattern.compile("(?i)not ?yet ?valid|not valid (yet|before|until)|expired|in the future");
 
