@@ -210,7 +210,7 @@ class TrialChoicesTests {
             + " 1 to 10000, found '4294967299'",
         "\"keys\" : 2, ! \"keys\" : 4294967298, ! keys: expected a whole number from 1 to 1000000",
         "\"seed\" : 9 ! \"seed\" : 18446744073709551625 ! 'seed': expected a whole number of",
-        "\"seed\" : 9 ! \"seed\" : 9, \"seed\" : 8 ! line 28: Duplicate Object property \"seed\"",
+        "\"seed\" : 9 ! \"seed\" : 9, \"seed\" : 8 ! line 30: Duplicate Object property \"seed\"",
         "\"version\" : 1 ! \"version\" : 0 ! 'version': expected 1, found 0",
         "\"n1\" ! \"a\" ! 'nodes': expected a list n1, n2 and so on, found [\"a\"",
         "\"environment\" : \"sim\" ! \"environment\" : 5 ! 'environment': expected a text, found 5",

@@ -296,7 +296,7 @@ class CheckCommandTests {
           --format xml | | Invalid value for option '--format': there is no format "xml"; there are jsonl, edn, jepsen-log, porcupine-kv
           --memory 2 | | Invalid value for option '--memory': '2' is no size: give a whole number and k, m or g, as in 2g
           --memory 999999g | | --memory: there are only
-          --checker nonsense | | unknown checker 'nonsense' (available: linearizability, bank, counter, echo, final-sum, last-write-wins, lock, log, monotonic, sessions, set-full, stats, total-queue, unique-ids, watch, transactions)
+          --checker nonsense | | unknown checker 'nonsense' (available: linearizability, bank, counter, echo, final-sum, last-write-wins, lock, log, monotonic, regular, sessions, set-full, stats, total-queue, unique-ids, watch, written, transactions)
           --checker stats --witness w | | --witness: only the checkers linearizability and transactions have proofs, each alone and not by Knossos
           --engine knossos --witness w | | --witness: only the checkers linearizability and transactions have proofs, each alone and not by Knossos
           --level serializable | | --level needs --checker transactions

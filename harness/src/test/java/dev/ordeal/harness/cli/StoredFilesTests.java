@@ -98,7 +98,9 @@ class StoredFilesTests {
         .forEach(field -> plan.put(field.getKey(), field.getValue()));
     JsonNode today = JSON.readTree(written);
     // These settings came later, and have their defaults.
-    today.withObject("/workload/options").remove(List.of("deletes", "overwrites", "value-bytes"));
+    today
+        .withObject("/workload/options")
+        .remove(List.of("deletes", "overwrites", "value-bytes", "promises", "converges-within"));
     assertThat(plan)
         .hasSize(17)
         .allSatisfy((name, value) -> assertThat(today.get(name)).as(name).isEqualTo(value));
