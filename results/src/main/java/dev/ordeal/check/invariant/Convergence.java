@@ -53,15 +53,11 @@ public final class Convergence implements Checker {
     }
     Set<String> nodes = new TreeSet<>();
     history.calls().stream()
-        .filter(call -> isAnswer(call) && call.node() != null)
+        .filter(call -> Sessions.isAnsweredRead(call) && call.node() != null)
         .forEach(call -> nodes.add(call.node()));
     return new InvariantChecker<>(
             new LastReads(within, inForce > 0 ? Long.MAX_VALUE : healedAt, nodes))
         .check(history, budget);
-  }
-
-  private static boolean isAnswer(Call call) {
-    return Sessions.reads(call) && call.outcome() == Call.Outcome.OK;
   }
 
   /**
@@ -86,10 +82,7 @@ public final class Convergence implements Checker {
 
     @Override
     public Key count(List<Call> calls) {
-      List<Call> writes =
-          calls.stream()
-              .filter(call -> !Sessions.reads(call) && call.outcome() != Call.Outcome.FAIL)
-              .toList();
+      List<Call> writes = calls.stream().filter(Sessions::mayHaveWritten).toList();
       long quietFrom =
           writes.stream()
               .mapToLong(write ->
@@ -97,7 +90,8 @@ public final class Convergence implements Checker {
               .reduce(healedAt, Math::max);
       SortedMap<String, Call> last = new TreeMap<>();
       calls.stream()
-          .filter(call -> isAnswer(call) && call.callTime() - within.toNanos() >= quietFrom)
+          .filter(call ->
+              Sessions.isAnsweredRead(call) && call.callTime() - within.toNanos() >= quietFrom)
           .forEach(read -> last.put(RegularReads.reader(read), read));
       return last.isEmpty()
           ? new Key(/* isComplete= */ false, Optional.empty())

@@ -44,7 +44,7 @@ record RegularReads(boolean allowsStale) implements Invariant<RegularReads.Key> 
     // The acknowledged writes by their end. One that encloses another is left out.
     NavigableMap<Long, Call> newest = new TreeMap<>();
     for (Call call : calls) {
-      if (!Sessions.reads(call) && call.outcome() != Call.Outcome.FAIL) {
+      if (Sessions.mayHaveWritten(call)) {
         NavigableMap<Long, Call> same =
             writes.computeIfAbsent(Sessions.left(call), _ -> new TreeMap<>());
         if (same.isEmpty() || end(call) > end(same.lastEntry().getValue())) {
@@ -56,10 +56,7 @@ record RegularReads(boolean allowsStale) implements Invariant<RegularReads.Key> 
         }
       }
     }
-    List<Call> reads =
-        calls.stream()
-            .filter(call -> Sessions.reads(call) && call.outcome() == Call.Outcome.OK)
-            .toList();
+    List<Call> reads = calls.stream().filter(Sessions::isAnsweredRead).toList();
     return new Key(
         reads.size(),
         reads.stream()

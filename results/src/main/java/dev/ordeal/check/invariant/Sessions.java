@@ -49,7 +49,7 @@ final class Sessions implements Invariant<Sessions.Key> {
     return "no client goes back to a value older than what it saw or wrote";
   }
 
-  static boolean reads(Call call) {
+  private static boolean reads(Call call) {
     return call.operation().f().equals("read") || call.operation().f().equals("get");
   }
 
@@ -90,6 +90,14 @@ final class Sessions implements Invariant<Sessions.Key> {
       }
     }
     return new Key(steps.size(), ownReads, SessionCycle.in(steps));
+  }
+
+  static boolean isAnsweredRead(Call call) {
+    return reads(call) && call.outcome() == Call.Outcome.OK;
+  }
+
+  static boolean mayHaveWritten(Call call) {
+    return !reads(call) && call.outcome() != Call.Outcome.FAIL;
   }
 
   /** Concurrent operations of a client have no order. */
