@@ -307,18 +307,11 @@ final class TrialRunner {
       races = programs.races();
       connections = programs.connections();
     }
+    Optional<ObservedViolation> stall = stalls.failure();
+    Optional<Doubt> ofStep = stall.flatMap(this::doubtOfStep);
+    ofStep.ifPresent(all::addFirst);
     Optional<ObservedViolation> ofCluster =
-        stalls
-            .failure()
-            .filter(stall -> !mayBeDueToStep(stall))
-            .or(() -> finalPhase.flatMap(FinalPhase::violation));
-    if (stalls.failure().filter(this::mayBeDueToStep).isPresent()) {
-      all.addFirst(
-          Doubt.of(
-              "A node did not serve, perhaps because of the file: "
-                  + startup.unfinishedStep().orElseThrow()
-                  + "."));
-    }
+        stall.filter(_ -> ofStep.isEmpty()).or(() -> finalPhase.flatMap(FinalPhase::violation));
     List<String> warnings = new ArrayList<>(deployment.warnings());
     stalls.unpromised().ifPresent(warnings::add);
     finalPhase.flatMap(FinalPhase::warning).ifPresent(warnings::add);
@@ -342,9 +335,11 @@ final class TrialRunner {
   }
 
   /** A node that was never unsealed is right not to serve. */
-  private boolean mayBeDueToStep(ObservedViolation stall) {
-    return startup.unfinishedStep().isPresent()
-        && LivenessFailure.isStall(stall.violation().invariant());
+  private Optional<Doubt> doubtOfStep(ObservedViolation stall) {
+    return startup
+        .unfinishedStep()
+        .filter(_ -> LivenessFailure.isStall(stall.violation().invariant()))
+        .map(step -> Doubt.of("A node did not serve, perhaps because of the file: " + step + "."));
   }
 
   /** Returns observations that weaken the verdict, in words. */

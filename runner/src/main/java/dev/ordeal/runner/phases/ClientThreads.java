@@ -110,10 +110,10 @@ public final class ClientThreads {
         function -> workload.timeouts().getOrDefault(function, plan.clientTimeout()).toNanos();
     this.generator = workload.generator();
     this.finalGenerator = workload.finalGenerator();
-    List<String> nodes = RoleTarget.servingClients(plan.target(), deployment.cluster().nodes());
-    int threads = nodes.isEmpty() ? 0 : plan.clients();
+    List<String> nodes = firstNodes(plan, deployment);
+    int threads = nodes.size();
     for (int thread = 0; thread < threads; thread++) {
-      Slot slot = new Slot(thread, nodes.get(thread % nodes.size()));
+      Slot slot = new Slot(thread, nodes.get(thread));
       slot.client = programs.take(thread).map(adapter).orElse(null);
       slots.add(slot);
     }
@@ -244,6 +244,14 @@ public final class ClientThreads {
   private void setFree(Slot slot, boolean isFree) {
     free.set(slot.thread, isFree);
     known = null;
+  }
+
+  /** Returns the node at which each thread begins; none if no node serves clients. */
+  static List<String> firstNodes(TrialPlan plan, Deployment deployment) {
+    List<String> nodes = RoleTarget.servingClients(plan.target(), deployment.cluster().nodes());
+    return IntStream.range(0, nodes.isEmpty() ? 0 : plan.clients())
+        .mapToObj(thread -> nodes.get(thread % nodes.size()))
+        .toList();
   }
 
   /** The pending operation may still take effect, so its process must not be used again. */

@@ -4,7 +4,6 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.environments.Deployment;
 import dev.ordeal.environments.SimulatedPrograms;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
@@ -60,11 +59,11 @@ public final class ProgramStarts {
   }
 
   private void start(int from, int to, Runnable then) {
-    List<String> nodes = RoleTarget.servingClients(plan.target(), deployment.cluster().nodes());
+    List<String> nodes = ClientThreads.firstNodes(plan, deployment);
     CompletableFuture<Void> all =
         CompletableFuture.allOf(
             IntStream.range(from, to)
-                .mapToObj(thread -> start(thread, nodes.get(thread % nodes.size())))
+                .mapToObj(thread -> start(thread, nodes.get(thread)))
                 .toArray(CompletableFuture<?>[]::new));
     Scheduler.Timer limit =
         scheduler.schedule(scheduler.now() + LIMIT_NANOS, () -> all.complete(null));
