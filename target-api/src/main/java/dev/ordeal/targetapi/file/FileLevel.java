@@ -38,7 +38,7 @@ public final class FileLevel {
   public static WorkloadPlan applied(Target target, WorkloadPlan workload) {
     Settings settings = workload.settings();
     Map<String, Object> open = new TreeMap<>(promised(target, settings));
-    open.keySet().removeIf(name -> settings.isGiven(settings.find(name).orElseThrow()));
+    open.keySet().removeAll(settings.given().keySet());
     return open.isEmpty() ? withLevel(target, workload) : workload.with(settings.with(open));
   }
 
@@ -77,11 +77,11 @@ public final class FileLevel {
         .find(TransactionalTarget.LEVEL)
         .filter(level -> workload.isGiven(level) && isStated(target))
         .ifPresent(level -> changes.put(level.name(), workload.toJson().get(level.name())));
+    Map<String, Object> given = workload.given();
     promised(target, workload)
         .forEach((name, stated) -> {
-          if (workload.isGiven(workload.find(name).orElseThrow())
-              && !stated.equals(workload.toJson().get(name))) {
-            changes.put(name, workload.toJson().get(name));
+          if (given.containsKey(name) && !stated.equals(given.get(name))) {
+            changes.put(name, given.get(name));
           }
         });
     return changes;

@@ -85,17 +85,14 @@ record FileSettings(Value place, Settings values) {
     return Settings.of(
             Stream.concat(values.declared().stream(), ofClients.declared().stream())
                 .toArray(Setting<?>[]::new))
-        .with(given(values, values))
-        .with(given(ofClients, ofClients));
+        .with(values.given())
+        .with(ofClients.given());
   }
 
   /** Returns those of the chosen values that one owner declares. */
   static Map<String, Object> given(Settings chosen, Settings owner) {
-    Map<String, Object> given = new LinkedHashMap<>(chosen.toJson());
-    given
-        .keySet()
-        .removeIf(
-            name -> owner.find(name).isEmpty() || !chosen.isGiven(chosen.find(name).orElseThrow()));
+    Map<String, Object> given = new LinkedHashMap<>(chosen.given());
+    given.keySet().removeIf(name -> owner.find(name).isEmpty());
     return given;
   }
 }

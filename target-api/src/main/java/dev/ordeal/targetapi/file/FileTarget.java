@@ -311,8 +311,7 @@ record FileTarget(
       return withClients(clients.with(chosen), cluster);
     }
     try {
-      return FileSettings.given(chosen, own.values())
-              .equals(FileSettings.given(own.values(), own.values()))
+      return FileSettings.given(chosen, own.values()).equals(own.values().given())
           ? withClients(clientsWith(chosen), cluster)
           : readAgain(chosen);
     } catch (FileException e) {

@@ -179,6 +179,17 @@ public final class Settings {
     return json;
   }
 
+  /** Returns the values that were given, even if at their defaults, as JSON values by name. */
+  public Map<String, Object> given() {
+    Map<String, Object> json = new LinkedHashMap<>();
+    values.forEach((setting, value) -> {
+      if (isGiven(setting)) {
+        json.put(setting.name(), json(setting, value));
+      }
+    });
+    return json;
+  }
+
   /** Returns the values that differ from their defaults as JSON values, by name. */
   public Map<String, Object> changes() {
     Map<String, Object> json = new LinkedHashMap<>();
