@@ -153,20 +153,22 @@ class CheckCommand implements Callable<Integer> {
         History history = Histories.read(recorded, reading, timeout);
         Budget budget = rest(whole, Duration.ofNanos(System.nanoTime() - begun));
         boolean free = chosen == null && meaning.initial() == null && engine.proves();
-        CheckerOption asked = free ? checker.of(history) : checker;
-        boolean hasAppends = asked.linearizability() != checker.linearizability();
+        boolean asInItsTrial = free && !asksAnotherQuestion();
+        Optional<CheckerOption> promised =
+            asInItsTrial ? CheckerOption.ofRunWithOtherPromise(recorded) : Optional.empty();
+        CheckerOption asked = promised.orElseGet(() -> free ? checker.of(history) : checker);
+        boolean hasAppends =
+            promised.isEmpty() && asked.linearizability() != checker.linearizability();
         Model<?> of = chosen;
         try {
           of = asked.needsModel() ? modelOf(history, chosen) : chosen;
         } catch (IllegalArgumentException noModel) {
-          if (!free
-              || asksAnotherQuestion()
-              || (spec != null
-                  && spec.commandLine().getParseResult().hasMatchedOption("--witness"))) {
+          if (!asInItsTrial) {
             throw noModel;
           }
           asked = CheckerOption.ofRun(recorded).orElseThrow(() -> noModel);
         }
+        witness.checkAgainst(files, asked.proves() && engine.proves(), meaning.initial());
         Verdict verdict = verdict(history, asked, of, budget);
         witness.write(recorded, history, verdict, of, budget, err);
         VerdictStrength worth =

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Composition;
 import dev.ordeal.check.FailedCas;
+import dev.ordeal.check.Linearizability;
 import dev.ordeal.check.invariant.Convergence;
 import dev.ordeal.check.invariant.FittingChecker;
 import dev.ordeal.check.invariant.Invariants;
@@ -12,6 +13,7 @@ import dev.ordeal.check.weaker.SequentialConsistency;
 import dev.ordeal.check.weaker.Staleness;
 import dev.ordeal.history.History;
 import dev.ordeal.model.Model;
+import dev.ordeal.report.page.HistoryReport;
 import dev.ordeal.runner.plan.TrialJson;
 import dev.ordeal.runner.registry.Registry;
 import java.io.IOException;
@@ -36,7 +38,7 @@ final class CheckerOption {
       paramLabel = "CHECKER",
       split = ",",
       description = {
-        "What to ask: linearizability (the default), sequential, staleness, or staleness=500ms for"
+        "What to ask: linearizability (the default, unless a run asked otherwise), sequential, staleness, or staleness=500ms for"
             + " no more than that; convergence=30s, regular, sessions, written, transactions, bank, counter, echo, final-sum,"
             + " last-write-wins, lock, log, monotonic, set-full, stats, total-queue, unique-ids or watch;"
             + " several with commas between. The verdict is the worst."
@@ -65,6 +67,18 @@ final class CheckerOption {
     own.names = List.of();
     own.ofWorkload = Optional.of(TrialJson.checker(Files.readString(plan), Registry.load()));
     return Optional.of(own);
+  }
+
+  /**
+   * Returns the checker of a run whose trial did not ask for linearizability. A stronger question
+   * would blame the system for what it never promised.
+   */
+  static Optional<CheckerOption> ofRunWithOtherPromise(Path history) throws IOException {
+    // Such a run is judged without its workload, whose jar may not be at hand.
+    if (HistoryReport.recordedChecker(history).equals(Optional.of(LINEARIZABILITY))) {
+      return Optional.empty();
+    }
+    return ofRun(history).filter(own -> !(own.ofWorkload.orElseThrow() instanceof Linearizability));
   }
 
   /** Returns what to ask of a history: transactions, if it has appends and nothing was chosen. */
@@ -116,7 +130,9 @@ final class CheckerOption {
 
   /** Returns whether there is to be a proof. */
   boolean proves() {
-    return names.equals(List.of(LINEARIZABILITY)) || names.equals(List.of(TransactionChecker.NAME));
+    return names.equals(List.of(LINEARIZABILITY))
+        || names.equals(List.of(TransactionChecker.NAME))
+        || ofWorkload.filter(TransactionChecker.class::isInstance).isPresent();
   }
 
   /** Refuses names that there are not. */

@@ -152,6 +152,7 @@ class SealedStoreTests {
     String checker = promise.equals("eventual") ? "convergence=2s" : promise;
     assertThat(Result.of("check", "--checker=" + checker, latest().toString()).exitCode())
         .isEqualTo(exitCode);
+    assertThat(Result.of("check", latest().toString()).exitCode()).isEqualTo(exitCode);
   }
 
   @ParameterizedTest

@@ -43,6 +43,12 @@ public final class HistoryReport {
             .orElseGet(() -> ReportData.of(name(absolute), history, json)));
   }
 
+  /** Returns the name of the checker that judged a history in its run; empty if none did. */
+  public static Optional<String> recordedChecker(Path history) {
+    return run(history.toAbsolutePath().normalize())
+        .flatMap(run -> ReportData.ofVerdict(run).verdict().path("checker").stringValueOpt());
+  }
+
   /** Returns the run whose history is this file. */
   static Optional<RunDirectory> run(Path file) {
     try {
