@@ -29,9 +29,9 @@ public final class FreshTarget {
   private static final String OF_SYSTEMS = ORDEAL + "target.";
 
   /** Extensions of JUnit and Logback must see the copy of these that the test has. */
-  private static final List<String> EXTENSIONS =
+  static final List<String> EXTENSIONS =
       List.of(
-          ORDEAL + "harness.junit.", ORDEAL + "testing.", ORDEAL + "harness.runner.QuietLogging");
+          ORDEAL + "harness.junit.", ORDEAL + "testing.", ORDEAL + "targetapi.log.QuietLogging");
 
   /** Logging stays outside, so that clients log where the harness does. */
   private static final List<String> LOGGING = List.of("org.slf4j.", "ch.qos.logback.");
@@ -39,8 +39,8 @@ public final class FreshTarget {
   /**
    * These classes read the clock and return Jackson objects, so they are loaded with the client.
    */
-  private static final List<String> OF_CLIENTS =
-      List.of(ORDEAL + "harness.target.JsonHttp", ORDEAL + "harness.target.request.SingleRequest");
+  static final List<String> OF_CLIENTS =
+      List.of(ORDEAL + "harness.target.JsonHttp", ORDEAL + "targetapi.request.SingleRequest");
 
   /** The classes that are not loaded again for a target whose names begin with {@code own}. */
   private record Shared(List<String> own) implements Predicate<String> {
