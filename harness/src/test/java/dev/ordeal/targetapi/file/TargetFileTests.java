@@ -54,6 +54,7 @@ class TargetFileTests {
   private static final String BUILT_IN =
       """
       {"built-in": "paxos", "port": 7, "ports": {"b": 8}, "node": {"command": ["b"], "image": "a/b:1"},
+       "upgrade": {"image": "a/b:2"},
        "one-log": false, "survives": {"nodes": "one", "faults": ["kill", "disk:slow"]}}
       """;
 
