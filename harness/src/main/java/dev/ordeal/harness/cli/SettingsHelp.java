@@ -115,7 +115,7 @@ final class SettingsHelp {
       text.append(
           String.format(
               Locale.ROOT,
-              "%ndocs/reference/jvm-simulation.md has the other settings of the simulator.%n"));
+              "%ndocs/reference/simulator.md has the other settings of the simulator.%n"));
     }
     return text.toString();
   }

@@ -7,6 +7,14 @@
  * simulated thread answers with ordinary blocking code. The subpackage {@code ptrace} controls the
  * real processes.
  *
+ * <p>A call that is not simulated is either absent or refused. An absent call, such as {@code
+ * clone3}, fails as on an older kernel, so that programs use another one. A refused call fails too,
+ * and the run has a note. {@code LanguageSuiteTests} compares the kernel with Linux, and its {@code
+ * suite-differences.txt} gives the reason for each test that differs.
+ *
+ * <p>Threads switch only at system calls. A thread that waits for another one in a loop without
+ * such calls would therefore never end, so it is noticed, and rests while the others run.
+ *
  * <p>These are the families, with their main classes. Those that end in {@code Calls} answer system
  * calls.
  *

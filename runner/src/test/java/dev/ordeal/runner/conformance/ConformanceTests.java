@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("processes")
 class ConformanceTests {
-  private static final Path PAGE = Path.of("../docs/reference/jvm-simulation.md");
+  private static final Path PAGE = Path.of("../docs/reference/simulator.md");
   private static final String HEAD = "| differs | in the simulation |";
 
   @TempDir private Path folder;

@@ -45,7 +45,7 @@ public enum ContainerSetting {
       Treatment.SIMULATED,
       "restart deploy.restart_policy.{condition,max_attempts}",
       "RestartPolicy.Name=no",
-      "see [Compose files](compose.md#in-the-simulation)"),
+      "see [Compose files](compose.md)"),
   REPLICAS(
       Treatment.SIMULATED,
       "scale deploy.replicas",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Holds the manual's table of settings to {@link ContainerSetting}. */
 class ContainersPageTests {
-  private static final Path PAGE = Path.of("../docs/reference/containers.md");
+  private static final Path PAGE = Path.of("../docs/reference/simulator.md");
   private static final String HEAD =
       "| Compose | Testcontainers | in the simulation |\n|---|---|---|\n";
 
