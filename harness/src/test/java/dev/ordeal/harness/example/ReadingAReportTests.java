@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Holds docs/guides/reading-a-report.md to the sections that a report has. */
+/** Holds docs/guides/failures.md to the sections that a report has. */
 class ReadingAReportTests {
   private static final Path PAGE =
-      Path.of("").toAbsolutePath().resolveSibling("docs/guides/reading-a-report.md");
+      Path.of("").toAbsolutePath().resolveSibling("docs/guides/failures.md");
 
   @TempDir private Path store;
 
