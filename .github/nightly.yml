@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../docs/schema/nightly.schema.json
-# What runs every night; docs/guides/nightly.md explains it. The budget is that of one shard.
+# What runs every night; docs/guides/ci.md explains it. The budget is that of one shard.
 name: nightly
 budget: 30m
 

@@ -13,7 +13,7 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes the proof of a verdict to a file, so that an independent program can check it against the
- * history. docs/reference/checkers.md describes the format.
+ * history. The package {@code dev.ordeal.check.proof} describes the format.
  */
 public final class WitnessFile {
   /** The value of the field {@code format}. */

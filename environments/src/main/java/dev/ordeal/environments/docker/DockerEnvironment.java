@@ -45,8 +45,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs each node in a container, on the engine of this machine or on several that the user names;
- * see {@code docs/reference/environments.md}. The containers can also come from Compose.
- * Thread-safe.
+ * see {@code docs/reference/faults.md}. The containers can also come from Compose. Thread-safe.
  */
 public final class DockerEnvironment implements Environment {
   /** The setting that names the engines. */

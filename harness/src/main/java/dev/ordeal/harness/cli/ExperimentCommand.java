@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     description = "Test a hypothesis: repeat a trial with faults at fixed times.",
     footer = {
       "",
-      "docs/reference/experiment-file.md describes FILE and the results.",
+      "docs/guides/experiments.md describes FILE and the results.",
       "",
       "Example:",
       "  ordeal experiment leader-loss.yml --seed 4711"

@@ -44,7 +44,7 @@ import picocli.CommandLine.TypeConversionException;
     description = "Run trials and searches within a time budget, earlier failures first.",
     footer = {
       "",
-      "docs/reference/nightly-file.md describes FILE and the results.",
+      "docs/guides/ci.md describes FILE and the results.",
       "",
       "Examples:",
       "  ordeal nightly nightly.yml --seed 4711 --shard 3/16",

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * What a database promises of transactions that run at the same time, from the weakest promise to
- * the strongest. {@code docs/reference/transactions.md} defines each.
+ * the strongest. {@code docs/reference/checkers.md} defines each.
  */
 public enum IsolationLevel {
   /** Writes of two transactions do not interleave. */

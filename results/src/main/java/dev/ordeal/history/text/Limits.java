@@ -1,6 +1,6 @@
 package dev.ordeal.history.text;
 
-/** The limits on files that users give; {@code docs/reference/formats.md} lists them. */
+/** The limits on files that users give; {@code docs/guides/histories.md} names the main ones. */
 public final class Limits {
   /** The length of a line or record of a history. */
   public static final int RECORD_BYTES = 16 << 20;

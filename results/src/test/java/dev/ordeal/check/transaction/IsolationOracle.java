@@ -13,8 +13,8 @@ import java.util.Objects;
 
 /**
  * Decides the level of a small history by trying every order of its transactions on plain lists and
- * registers. It follows the definitions in docs/reference/transactions.md word by word and shares
- * no code with the checker.
+ * registers. It follows the definitions in docs/reference/checkers.md word by word and shares no
+ * code with the checker.
  */
 final class IsolationOracle {
   private final IsolationLevel level;
