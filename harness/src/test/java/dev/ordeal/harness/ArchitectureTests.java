@@ -33,7 +33,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the rooms and the only arrows between them, as drawn in docs/project/architecture.md. */
+/** Holds the rooms and the only arrows between them, as drawn in project/architecture.md. */
 class ArchitectureTests {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()

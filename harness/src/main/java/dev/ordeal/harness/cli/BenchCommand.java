@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Without PATTERN, all benchmarks run except the grids (…GridBenchmark), which take hours,"
           + " NodeBenchmark, which needs etcd, and ProgramBenchmark, which needs JDK 25."
-          + "%ndocs/project/benchmarks.md says how scores are compared.",
+          + "%nproject/benchmarks.md says how scores are compared.",
       "",
       "Examples:",
       "  ordeal bench node                the built-in node beside etcd",

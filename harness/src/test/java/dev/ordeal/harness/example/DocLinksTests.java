@@ -39,8 +39,11 @@ class DocLinksTests {
 
   private static List<Path> pages() throws IOException {
     try (Stream<Path> root = Files.list(ROOT);
+        Stream<Path> project = Files.list(ROOT.resolve("project"));
         Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(root, docs).filter(file -> file.toString().endsWith(".md")).toList();
+      return Stream.concat(root, Stream.concat(project, docs))
+          .filter(file -> file.toString().endsWith(".md"))
+          .toList();
     }
   }
 

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/project/found.md to its scenarios, and the README's counts to that page. */
+/** Holds project/found.md to its scenarios, and the README's counts to that page. */
 class FoundPageTests {
-  private static final Path PAGE = Path.of("../docs/project/found.md");
+  private static final Path PAGE = Path.of("../project/found.md");
   private static final Pattern STEPS =
       Pattern.compile("```text\\n(.*?)```.*\\[Scenario]\\((.*?)\\)", Pattern.DOTALL);
 

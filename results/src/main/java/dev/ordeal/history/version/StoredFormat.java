@@ -14,7 +14,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * A format that Ordeal stores and reads again; {@code docs/project/compatibility.md} lists their
+ * A format that Ordeal stores and reads again; {@code project/compatibility.md} lists their
  * files.
  *
  * <p>A reader checks the version before anything else, since a later version may have changed all

@@ -41,7 +41,7 @@ final class Release {
   /** Fails unless there are no problems. */
   static void failOn(List<String> problems, String heading) {
     if (!problems.isEmpty()) {
-      fail("%s (see docs/project/compatibility.md):%n  %s", heading, String.join("\n  ", problems));
+      fail("%s (see project/compatibility.md):%n  %s", heading, String.join("\n  ", problems));
     }
   }
 }

@@ -51,7 +51,7 @@ class DataOfTargetsTests {
         .toList();
   }
 
-  /** NATS stops in order, since it loses deletions at a kill (docs/project/found.md). */
+  /** NATS stops in order, since it loses deletions at a kill (project/found.md). */
   @ParameterizedTest
   @CsvSource({
     "zookeeper, 1",

@@ -44,7 +44,7 @@ import java.util.OptionalInt;
  * @param replicas members of each group; all nodes if there are fewer
  * @param tags whether the text in braces decides the partition of a key. Must be the same on all
  *     nodes and never change. A log that began in version 1 overrules it; see {@code
- *     docs/project/target-node.md} on upgrades
+ *     project/target-node.md} on upgrades
  * @param reads how reads are served that do not choose a way themselves
  * @param clockDriftPercent how much faster or slower than real time the clock of a node may run; if
  *     absent, the cluster has no leases
