@@ -14,8 +14,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * A format that Ordeal stores and reads again; {@code project/compatibility.md} lists their
- * files.
+ * A format that Ordeal stores and reads again; {@code project/compatibility.md} lists their files.
  *
  * <p>A reader checks the version before anything else, since a later version may have changed all
  * the rest. These checks refuse only later versions. A file without a version is version 1, and a

@@ -42,8 +42,8 @@ class RepeatedTrialTests {
   private static final List<String> OTHER_OPTIONS = List.of("-XX:TieredStopAtLevel=4", "-Xmx700m");
 
   /**
-   * The seeds up to 100 that meet a defect of project/found.md. With 29, a term has two
-   * leaders. The others stall, and match the listed stalls only by their symptom.
+   * The seeds up to 100 that meet a defect of project/found.md. With 29, a term has two leaders.
+   * The others stall, and match the listed stalls only by their symptom.
    */
   private static final List<String> JGROUPS_RAFT_FAILURES = List.of("29", "31", "39", "76", "81");
 

@@ -35,9 +35,7 @@ class HashTests {
   void places_the_keys_on_the_page_about_the_node_as_it_says() throws IOException {
     Pattern line = Pattern.compile("(?m)^(\\S+) has the hash (\\w+) and is in p(\\d+) of (\\d+)$");
     List<MatchResult> examples =
-        line.matcher(Files.readString(Path.of("../project/target-node.md")))
-            .results()
-            .toList();
+        line.matcher(Files.readString(Path.of("../project/target-node.md"))).results().toList();
     assertThat(examples).hasSize(4);
     for (MatchResult each : examples) {
       String key = each.group(1);
