@@ -2,11 +2,8 @@
 use IO::Socket::INET;
 $SIG{CHLD} = 'IGNORE';
 
-# The bug: it looks up the store only once. To fix it, connect to the name 'store' instead.
-my $address = inet_ntoa(inet_aton('store') // die "the store has no address yet\n");
-
 sub ask_store {
-  my $store = IO::Socket::INET->new(PeerAddr => "$address:7000", Timeout => 2) or return;
+  my $store = IO::Socket::INET->new(PeerAddr => 'store:7000', Timeout => 2) or return;
   $store->sockopt(SO_RCVTIMEO, pack 'l!l!', 2, 0);
   print $store "@_\n";
   return scalar <$store>;
@@ -21,6 +18,8 @@ while (1) {
   read $client, my $text, ($head =~ /^Content-Length: (\d+)/mi)[0];
   my $note = $method eq 'PUT' ? ask_store('SET', $name, $text) : ask_store('GET', $name);
   warn "error: no answer from the store\n" unless defined $note;
+  # The bug: a PUT succeeds without the store's answer. To fix it, delete the next line.
+  $note //= "$text\n" if $method eq 'PUT';
   my $status = !defined $note ? '503 Service Unavailable' : $note eq "\n" ? '404 Not Found' : '200 OK';
   printf $client "HTTP/1.1 %s\r\nContent-Length: %d\r\nConnection: close\r\n\r\n%s", $status, length $note, $note;
   exit;
