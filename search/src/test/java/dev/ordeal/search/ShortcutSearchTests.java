@@ -113,6 +113,9 @@ class ShortcutSearchTests {
 
     assertThat(commands).isEmpty();
     assertThat(said).anyMatch(line -> line.startsWith("suspected: "));
+    assertThat(said)
+        .filteredOn(line -> line.contains("to see whether a shortcut caused"))
+        .hasSize(with.equals("slow") ? 1 : 0);
     assertThat(search.outcome()).isEqualTo(SearchRecord.Outcome.PASSED);
     assertThat(search.tried().trials()).isEqualTo(2);
     assertThat(search.notes()).hasSize(2).last().asString().contains("items of its plan");

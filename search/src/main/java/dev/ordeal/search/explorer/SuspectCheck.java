@@ -49,8 +49,7 @@ final class SuspectCheck {
         && sample.trial().path().kind() != SeedPath.Kind.CELL
         && SearchShortcut.WORLD.isIn(seen.plan())
         && !SearchShortcut.WORLD.isIn(exact)
-        && check.dependence(SearchShortcut.WORLD::without, seen.scenario(), failure)
-            != ShortcutCheck.Dependence.NEEDED) {
+        && !isCausedByShortcuts(sample, failure, listener)) {
       again = repeat(sample, seen.plan(), listener);
     }
     if (again.isEmpty() || !decides(again.get(), failure)) {
@@ -63,6 +62,18 @@ final class SuspectCheck {
     RunOutcome checked =
         check.onOwnJvms(sample.under(again.get().plan()), seen, RunOutcome::of, listener);
     return checked.equals(seen) ? again.get() : checked;
+  }
+
+  /**
+   * Each variant is as long as the suspect's trial, so a search can stand still for minutes here.
+   */
+  private boolean isCausedByShortcuts(Sample sample, Failure failure, SearchListener listener)
+      throws TrialException {
+    listener.note(
+        sample.trial().path(),
+        "the failure did not repeat without shortcuts; running several variants of the trial to see whether a shortcut caused it");
+    return check.dependence(SearchShortcut.WORLD::without, sample.outcome().scenario(), failure)
+        == ShortcutCheck.Dependence.NEEDED;
   }
 
   /** Returns whether a repeat shows the suspect, or that its stall was a late recovery. */
