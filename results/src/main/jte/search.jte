@@ -39,7 +39,7 @@
 <dl class="tiles">
 @template.tile(name = "Trials", figure = Phrases.number(search.tried().trials()))
 @template.tile(name = "Failed", figure = Phrases.number(search.tried().failed()))
-@template.tile(name = Phrases.capitalized(page.undecided()), figure = Phrases.number(search.tried().undecided()))
+@template.tile(name = Phrases.capitalized(page.undecided()), figure = Phrases.number(search.undecided()))
 @template.tile(name = "Duration", figure = Quantities.duration(search.millis() * 1_000_000))
 </dl>
 </section>
@@ -49,7 +49,7 @@
 @if(!search.failures().isEmpty())
     <section id="failures">
     <h2>Failures</h2>
-    @for(var failure : search.failures())
+    @for(var failure : search.distinctFailures())
         <article class="failure">
         <h3><span class="badge ${failure.state().tone()}">${failure.state().word()}</span> ${failure.title()}</h3>
         @for(var diagnosis : failure.diagnoses())

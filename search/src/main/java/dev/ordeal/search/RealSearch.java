@@ -24,6 +24,7 @@ import dev.ordeal.report.page.HtmlReport;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.CallTable;
 import dev.ordeal.report.search.OverlapTable;
+import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.Tried;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.runner.cells.RecoveryResult;
@@ -197,34 +198,25 @@ final class RealSearch {
           .forEach(trial -> keepUnconfirmed(trial, "The search ended before it could confirm"));
     }
     notes.addAll(failures.notes());
-    List<Question> cells = settledCells();
+    SearchPage last = save(new State(!interrupted.getAsBoolean(), List.of()));
+    RecoveryTable table = new RecoveryTable(last.search().recovery());
     return new ClusterSearch.Result(
-        save(new State(!interrupted.getAsBoolean(), List.of())),
+        last,
         plan.space(),
         new ExplorationProgress(
-            cells.size(),
+            table.tried(),
             0,
             0,
             elapsedNanos(),
             0,
-            failed(cells),
+            table.failed(),
             List.of(),
             Coverage.NONE,
             Optional.empty()),
         Map.of(),
         Optional.empty(),
-        cells.isEmpty() && !tally.table().cells().isEmpty() && tally.unfit().isEmpty(),
+        last.search().tried().trials() == 0 && !table.cells().isEmpty() && tally.unfit().isEmpty(),
         tally.unfit());
-  }
-
-  private List<Question> settledCells() {
-    return machine.results().settled().filter(each -> each.fault().cell().isPresent()).toList();
-  }
-
-  private static long failed(List<Question> settled) {
-    return settled.stream()
-        .filter(each -> each.answer().orElseThrow().result().outcome().isFailure())
-        .count();
   }
 
   private void carryOut(Command command) {
@@ -340,10 +332,12 @@ final class RealSearch {
 
   private SearchPage save(State state) throws IOException {
     TableResults results = machine.results();
-    List<Question> cells = settledCells();
+    RecoveryTable table = new RecoveryTable(results.cells());
     SortedMap<String, Long> faults = new TreeMap<>();
-    cells.forEach(
-        each -> faults.merge(each.fault().cell().orElseThrow().fault().fault(), 1L, Long::sum));
+    results
+        .settled()
+        .flatMap(each -> each.fault().cell().stream())
+        .forEach(cell -> faults.merge(cell.column(), 1L, Long::sum));
     CallTable calls = new CallTable(results.calls());
     if (calls.broken() > 0) {
       faults.put("broken call", calls.broken());
@@ -366,8 +360,8 @@ final class RealSearch {
                 plan.subject() + " on " + stack().place(),
                 failures.entries(page.directory()),
                 new Tried(
-                    cells.size() + calls.broken() + overlaps.tried(),
-                    failed(cells) + calls.failed() + overlaps.failed(),
+                    table.tried() + calls.broken() + overlaps.tried(),
+                    table.failed() + calls.failed() + overlaps.failed(),
                     faults,
                     new TreeSet<>(),
                     new TreeSet<>(),
@@ -376,7 +370,7 @@ final class RealSearch {
                 Stream.of(notes, results.notes(), place.copies().leftBehind(), ofEgress)
                     .flatMap(Collection::stream)
                     .toList(),
-                results.cells(),
+                table.cells(),
                 results.tally().failedStart()),
             PageKeeper.OfSimulator.NONE,
             new PageKeeper.OfRequests(

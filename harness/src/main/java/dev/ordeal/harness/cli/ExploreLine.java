@@ -3,7 +3,6 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.harness.cli.RecoveryText.Kind;
 import dev.ordeal.recovery.table.TableProgress;
 import dev.ordeal.report.search.FailureEntry;
-import dev.ordeal.report.search.RecoveryCell.State;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.search.explorer.CoveragePlan;
@@ -82,12 +81,10 @@ final class ExploreLine implements AutoCloseable {
   }
 
   private void drawCopies(TableProgress progress) {
-    long done =
-        table.cells().stream()
-            .filter(cell -> cell.state() != State.NOT_TRIED && cell.state() != State.SUSPECTED)
-            .count();
     String status =
-        (table.cells().isEmpty() ? "" : "%d of %d cells, ".formatted(done, table.cells().size()))
+        (table.cells().isEmpty()
+                ? ""
+                : "%d of %d cells, ".formatted(table.tried(), table.cells().size()))
             + progress.left().map(range -> range.words() + ": ").orElse("")
             + progress.activity();
     heartbeat.setStatus(SIGN_OF_LIFE.fit(status));

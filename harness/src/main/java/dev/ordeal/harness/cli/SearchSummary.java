@@ -40,7 +40,7 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
             List.of(
                 "",
                 layout.sentences("result: " + result() + whyNoCalls()),
-                layout.sentences("tried: " + tried()),
+                layout.sentences("tried: " + (layout.isOfCopies() ? triedOnCopies() : tried())),
                 next(layout)),
             layout),
         UnaryOperator.identity());
@@ -126,6 +126,27 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
     return search().count(FailureEntry.State.NOT_CHECKED) > 0
         ? "a known scenario could not be checked"
         : "the tests do not show whether the stack recovers";
+  }
+
+  /** Each trial of real copies has one fault, and one place in the tables above this line. */
+  private String triedOnCopies() {
+    Tried tried = search().tried();
+    List<String> kinds = new ArrayList<>();
+    addCount(kinds, new RecoveryTable(search().recovery()).tried(), "cell");
+    addCount(kinds, new CallTable(search().calls()).broken(), "broken call");
+    addCount(kinds, new OverlapTable(search().overlaps()).tried(), "overlap");
+    long undecided = search().undecided();
+    return Phrases.count(tried.trials(), "trial")
+        + (kinds.isEmpty() ? "" : " (" + Phrases.joined(kinds, 0) + ")")
+        + " in %s s".formatted(Duration.ofMillis(search().millis()).toSeconds())
+        + (tried.failed() == 0 ? "" : "; " + tried.failed() + " failed")
+        + (undecided == 0 ? "" : "; " + undecided + " with no effect or no verdict");
+  }
+
+  private static void addCount(List<String> parts, long count, String noun) {
+    if (count > 0) {
+      parts.add(Phrases.count(count, noun));
+    }
   }
 
   private String tried() {

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -42,14 +43,32 @@ public final class JunitXml {
 
   /** A test case of a search; {@code element} is empty if it has passed. */
   private record Case(
-      String name, Optional<String> element, String type, String message, String detail) {}
+      String name, Optional<String> element, String type, String message, String detail) {
+    boolean is(String kind) {
+      return element.equals(Optional.of(kind));
+    }
+
+    /** Adds the steps and the command of the failure that it shows. */
+    Case with(Optional<FailureEntry> cause) {
+      return new Case(
+          name, element, type, message, detail + cause.map(each -> "\n" + steps(each)).orElse(""));
+    }
+  }
 
   /** Writes {@code junit.xml} beside the page of a search. */
   public static void write(SearchPage page) {
     SearchRecord search = page.search();
+    // A CI system counts the cases that fail, so a failure that a table shows gets no second one.
+    List<Case> cases =
+        Stream.concat(
+                ofTables(search),
+                search.distinctFailures().stream()
+                    .filter(each -> !each.state().failsBuild() || !isInTables(each, search))
+                    .map(JunitXml::ofFailure))
+            .toList();
     String text =
-        document(xml ->
-            search(xml, search, cases(search), search.subject(), page.directory().started(), 0));
+        document(
+            xml -> search(xml, search, cases, search.subject(), page.directory().started(), 0));
     try {
       page.directory().write(page.path().resolveSibling("junit.xml"), text);
     } catch (IOException e) {
@@ -66,8 +85,9 @@ public final class JunitXml {
             xml,
             search,
             // A night counts bugs, and each failed cell belongs to one of the listed failures.
-            cases(search).stream()
-                .filter(each -> !each.element.equals(Optional.of("failure")))
+            Stream.concat(
+                    ofTables(search).filter(each -> !each.is("failure")),
+                    search.distinctFailures().stream().map(JunitXml::ofFailure))
                 .toList(),
             night.plan().file().name() + ".search " + search.name(),
             night.started(),
@@ -151,7 +171,7 @@ public final class JunitXml {
    * Returns a case for each warning, cell, broken call and overlapped request. Warnings and what
    * was left out are skipped.
    */
-  private static List<Case> cases(SearchRecord search) {
+  private static Stream<Case> ofTables(SearchRecord search) {
     return Stream.of(
             search.recovery().stream().map(cell -> ofCell(cell, search)),
             search.calls().stream().flatMap(call -> ofCall(call, search)),
@@ -163,23 +183,65 @@ public final class JunitXml {
                 .map(what ->
                     new Case(what, Optional.of("skipped"), "left out", "a pass needs it", "")),
             search.warnings().stream().map(JunitXml::ofWarning))
-        .flatMap(some -> some)
-        .toList();
+        .flatMap(some -> some);
   }
 
-  /**
-   * A search is a suite with a case for its trials and for each failure; a known one is skipped.
-   */
+  private static boolean isInTables(FailureEntry failure, SearchRecord search) {
+    return search.recovery().stream().anyMatch(cell -> shows(cell, failure))
+        || search.calls().stream()
+            .flatMap(call -> call.attempts().stream())
+            .anyMatch(each -> shows(each.state(), each.finding(), failure))
+        || search.overlaps().stream()
+            .map(JunitXml::worst)
+            .anyMatch(each -> shows(each.state(), each.words(), failure));
+  }
+
+  private static boolean shows(RecoveryCell cell, FailureEntry failure) {
+    List<String> groups = failure.diagnoses().stream().map(Diagnosis::group).toList();
+    return cell.state().isFailure()
+        && cell.diagnoses().stream().map(Diagnosis::group).anyMatch(groups::contains);
+  }
+
+  /** The record of a call or an overlap refers to its failure by the title. */
+  private static boolean shows(CallRow.State state, String title, FailureEntry failure) {
+    return state == CallRow.State.FAILED
+        && failure.diagnoses().stream().map(Diagnosis::title).anyMatch(title::equals);
+  }
+
+  private static Optional<FailureEntry> cause(
+      SearchRecord search, Predicate<FailureEntry> isShown) {
+    return search.failures().stream().filter(isShown).findFirst();
+  }
+
+  /** A known failure is skipped. */
+  private static Case ofFailure(FailureEntry failure) {
+    return new Case(
+        failure.file().isEmpty() ? failure.fileName() : failure.file(),
+        switch (failure.state()) {
+          case NEW, BACK_AGAIN -> Optional.of("failure");
+          case NOT_CHECKED, SUSPECTED -> Optional.of("error");
+          case KNOWN -> Optional.of("skipped");
+          case NO_LONGER_SEEN -> Optional.empty();
+        },
+        failure.state().word(),
+        failure.words(),
+        steps(failure));
+  }
+
+  private static String steps(FailureEntry failure) {
+    return failure.line() + "\n" + failure.scenario() + "\nto run it again: " + failure.command();
+  }
+
+  /** A search is a suite with a case for all its trials, and these further ones. */
   private static void search(
       XMLStreamWriter xml,
       SearchRecord search,
-      List<Case> cells,
+      List<Case> cases,
       String name,
       Instant started,
       int id)
       throws XMLStreamException {
     long nanos = search.millis() * 1_000_000;
-    List<FailureEntry> failures = search.distinctFailures();
     boolean isError =
         !search.errors().isEmpty()
             || !search.ended()
@@ -187,21 +249,10 @@ public final class JunitXml {
             || (search.outcome() == SearchRecord.Outcome.UNKNOWN
                 && search.count(State.NOT_CHECKED) == 0);
     beginSuite(xml, started, name, id, nanos);
-    attribute(xml, "tests", failures.size() + 1 + cells.size());
-    attribute(
-        xml,
-        "failures",
-        failures.stream().filter(each -> each.state() == State.NEW).count()
-            + search.count(State.BACK_AGAIN)
-            + count(cells, "failure"));
-    attribute(
-        xml,
-        "errors",
-        search.count(State.NOT_CHECKED)
-            + search.count(State.SUSPECTED)
-            + (isError ? 1 : 0)
-            + count(cells, "error"));
-    attribute(xml, "skipped", search.count(State.KNOWN) + count(cells, "skipped"));
+    attribute(xml, "tests", 1 + cases.size());
+    attribute(xml, "failures", count(cases, "failure"));
+    attribute(xml, "errors", (isError ? 1 : 0) + count(cases, "error"));
+    attribute(xml, "skipped", count(cases, "skipped"));
     xml.writeStartElement("properties");
     property(xml, "command", search.command());
     xml.writeEndElement();
@@ -215,28 +266,13 @@ public final class JunitXml {
           search.summary());
     }
     xml.writeEndElement();
-    for (Case cell : cells) {
-      begin(xml, name, cell.name, 0);
-      if (cell.element.equals(Optional.of("skipped"))) {
+    for (Case each : cases) {
+      begin(xml, name, each.name, 0);
+      if (each.is("skipped")) {
         xml.writeEmptyElement("skipped");
-        attribute(xml, "message", cell.type + ": " + cell.message);
-      } else if (cell.element.isPresent()) {
-        problem(xml, cell.element.get(), cell.type, cell.message, cell.detail);
-      }
-      xml.writeEndElement();
-    }
-    for (FailureEntry each : failures) {
-      begin(xml, name, each.file().isEmpty() ? each.fileName() : each.file(), 0);
-      String detail = each.line() + "\n" + each.scenario() + "\nto run it again: " + each.command();
-      switch (each.state()) {
-        case NEW, BACK_AGAIN -> problem(xml, "failure", each.state().word(), each.words(), detail);
-        case NOT_CHECKED, SUSPECTED ->
-            problem(xml, "error", each.state().word(), each.words(), detail);
-        case KNOWN -> {
-          xml.writeEmptyElement("skipped");
-          attribute(xml, "message", "known: " + each.words());
-        }
-        case NO_LONGER_SEEN -> {}
+        attribute(xml, "message", each.type + (each.message.isEmpty() ? "" : ": " + each.message));
+      } else if (each.element.isPresent()) {
+        problem(xml, each.element.get(), each.type, each.message, each.detail);
       }
       xml.writeEndElement();
     }
@@ -256,35 +292,42 @@ public final class JunitXml {
         };
     Optional<Diagnosis> diagnosis = cell.diagnoses().stream().findFirst();
     return new Case(
-        cell.service() + ", " + cell.fault(),
-        element,
-        cell.text(),
-        diagnosis.map(Diagnosis::title).orElse(cell.words()),
-        diagnosis.map(Diagnosis::text).orElse(cell.words()));
+            cell.service() + ", " + cell.fault(),
+            element,
+            cell.text(),
+            diagnosis.map(Diagnosis::title).orElse(cell.words()),
+            diagnosis.map(Diagnosis::text).orElse(cell.words()))
+        .with(cause(search, failure -> shows(cell, failure)));
   }
 
   private static Stream<Case> ofCall(CallRow call, SearchRecord search) {
     return call.attempts().stream()
         .map(attempt ->
             new Case(
-                call.title() + ": " + attempt.fault().heading(),
-                element(attempt.state(), search),
-                attempt.text(),
-                attempt.finding(),
-                attempt.finding()));
+                    call.title() + ": " + attempt.fault().heading(),
+                    element(attempt.state(), search),
+                    attempt.text(),
+                    attempt.finding(),
+                    attempt.finding())
+                .with(
+                    cause(search, failure -> shows(attempt.state(), attempt.finding(), failure))));
+  }
+
+  private static OverlapRow.Finding worst(OverlapRow row) {
+    return row.findings().stream()
+        .max(Comparator.comparing(OverlapRow.Finding::state))
+        .orElse(new OverlapRow.Finding(CallRow.State.HANDLED, ""));
   }
 
   private static Case ofOverlaps(OverlapRow row, SearchRecord search) {
-    OverlapRow.Finding worst =
-        row.findings().stream()
-            .max(Comparator.comparing(OverlapRow.Finding::state))
-            .orElse(new OverlapRow.Finding(CallRow.State.HANDLED, ""));
+    OverlapRow.Finding worst = worst(row);
     return new Case(
-        row.request() + ": overlaps",
-        element(worst.state(), search),
-        worst.state().text(),
-        worst.words(),
-        worst.words());
+            row.request() + ": overlaps",
+            element(worst.state(), search),
+            worst.state().text(),
+            worst.words(),
+            worst.words())
+        .with(cause(search, failure -> shows(worst.state(), worst.words(), failure)));
   }
 
   private static Case ofLeftOut(OverlapRow row) {
@@ -311,7 +354,7 @@ public final class JunitXml {
   }
 
   private static long count(List<Case> cases, String element) {
-    return cases.stream().filter(each -> each.element.equals(Optional.of(element))).count();
+    return cases.stream().filter(each -> each.is(element)).count();
   }
 
   private static void trial(XMLStreamWriter xml, String suite, TrialOutcome outcome)

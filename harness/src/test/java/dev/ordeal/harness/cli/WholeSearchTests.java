@@ -94,6 +94,17 @@ class WholeSearchTests {
       }
     }
 
+    /** Returns the page as it was written. Only the first stack of each trait has one. */
+    Optional<String> html() {
+      try {
+        return Files.exists(page.path())
+            ? Optional.of(Files.readString(page.path()))
+            : Optional.empty();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
     String log() {
       return place.lines().stream()
               .map(line -> line.time().toSeconds() + " " + line.text() + "\n")
@@ -206,6 +217,19 @@ class WholeSearchTests {
                     .noneMatch(
                         List.of(RecoveryCell.State.SUSPECTED, RecoveryCell.State.NOT_TRIED)
                             ::contains));
+  }
+
+  @Test
+  void the_screen_the_page_and_the_xml_have_the_same_counts() {
+    searches.forEach(WholeSearchTests::assertSameCounts);
+  }
+
+  private static void assertSameCounts(Search search) {
+    search
+        .html()
+        .ifPresent(html ->
+            new ShownCounts(search.log(), html, search.junitXml())
+                .assertSame(search.record(), search::toString));
   }
 
   @Test
@@ -477,6 +501,7 @@ class WholeSearchTests {
             .toList();
 
     for (Search search : all) {
+      assertSameCounts(search);
       Duration limit = search.place().bounds().time();
       assertThat(Duration.ofMillis(search.record().millis()))
           .as(search::toString)

@@ -313,10 +313,8 @@ final class CallQueue implements QuestionQueue {
     if (!questions.isEmpty()) {
       output.accept(
           new Command.Say(
-              "the tests cause %s between services, which Ordeal can break in %s"
-                  .formatted(
-                      Phrases.count(map.entries().size(), "call"),
-                      Phrases.count(questions.size(), "way"))));
+              "the tests cause %s between services, which Ordeal breaks one at a time"
+                  .formatted(Phrases.count(map.entries().size(), "call"))));
     }
   }
 

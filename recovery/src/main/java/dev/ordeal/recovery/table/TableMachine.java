@@ -414,7 +414,7 @@ public final class TableMachine {
       dispatcher().setCapacity(room.copies(), room.starts());
       present.isMeasuring = false;
       room.limit().ifPresent(results::note);
-      give(new Command.Say(estimate(present.baseline.orElseThrow()).words()));
+      give(new Command.Say(estimate(present.baseline.orElseThrow()).words(results.cells().size())));
     }
   }
 

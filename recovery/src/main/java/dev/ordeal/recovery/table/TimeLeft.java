@@ -86,8 +86,16 @@ record TimeLeft(
     return mayWait ? length.plus(trial.patience().of(planner.limit(), baseline)) : length;
   }
 
-  /** Says how long the tests and the table take. */
-  String words() {
+  /** Says how long the tests take, and the rest of a table that has these many cells. */
+  String words(int all) {
+    long left =
+        planner
+            .all()
+            .filter(each -> each.answer().isEmpty())
+            .flatMap(each -> each.fault().cell().stream())
+            .map(cell -> List.of(cell.service().name(), cell.column()))
+            .distinct()
+            .count();
     String tests = "the tests pass in " + Phrases.seconds(baseline.runNanos());
     return planner.open().allMatch(Question::hasFirstLook) && planner.waiting().findAny().isEmpty()
         ? tests
@@ -96,6 +104,6 @@ record TimeLeft(
                 tests,
                 search.capacity() == 1 ? "one copy" : "up to " + search.capacity() + " copies",
                 Phrases.count(ofCells(search.capacity() - 1).toMinutes() + 1, "minute"),
-                Phrases.count(planner.outlook().size(), "cell"));
+                (left == all ? "its " : left + " of its ") + Phrases.count(all, "cell"));
   }
 }

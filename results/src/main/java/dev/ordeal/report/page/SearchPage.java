@@ -2,7 +2,6 @@ package dev.ordeal.report.page;
 
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunDirectory;
-import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.SearchRecord;
 import dev.ordeal.report.search.Tried;
 import gg.jte.html.HtmlTemplateOutput;
@@ -42,9 +41,7 @@ public record SearchPage(SearchRecord search, RunDirectory directory) {
 
   /** The record counts a trial whose fault had no effect among those without a verdict. */
   String undecided() {
-    return search.recovery().stream().anyMatch(cell -> cell.state() == RecoveryCell.State.NO_EFFECT)
-        ? "with no effect or no verdict"
-        : "without a verdict";
+    return search.isOfStack() ? "with no effect or no verdict" : "without a verdict";
   }
 
   private Stream<Tried.Point> points() {

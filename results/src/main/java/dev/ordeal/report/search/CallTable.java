@@ -48,6 +48,10 @@ public record CallTable(List<CallRow> rows) {
     return attempts(State.FAILED).count();
   }
 
+  long undecided() {
+    return attempts(State.UNCLEAR).count();
+  }
+
   long suspected() {
     return findings(State.SUSPECTED);
   }

@@ -30,8 +30,18 @@ public record OverlapTable(List<OverlapRow> rows) {
     return rows.stream().mapToLong(OverlapRow::tried).sum();
   }
 
+  /** Counts the requests that have failed in an overlap. */
   public long failed() {
-    return findings(State.FAILED).size();
+    return rows.stream()
+        .filter(row -> row.findings().stream().anyMatch(each -> each.state() == State.FAILED))
+        .count();
+  }
+
+  long undecided() {
+    return rows.stream()
+        .flatMap(row -> row.findings().stream())
+        .filter(each -> each.state() == State.UNCLEAR)
+        .count();
   }
 
   long suspected() {

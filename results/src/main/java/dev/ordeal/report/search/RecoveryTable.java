@@ -78,6 +78,22 @@ public record RecoveryTable(List<RecoveryCell> cells) {
     return cells.stream().filter(each -> each.state() == state).count();
   }
 
+  /** Counts the cells that are filled. A first start counts once, at however many moments. */
+  public long tried() {
+    return cells.size() - count(State.NOT_TRIED) - suspected();
+  }
+
+  public long failed() {
+    return cells.stream().filter(each -> each.state().isFailure()).count();
+  }
+
+  long undecided() {
+    return count(State.NO_EFFECT)
+        + count(State.COMMAND_IN_VAIN)
+        + count(State.NO_VERDICT)
+        + count(State.UNCLEAR);
+  }
+
   private long servers() {
     return cells.stream()
         .filter(each -> each.fault().equals("outage"))

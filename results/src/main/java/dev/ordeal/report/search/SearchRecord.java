@@ -164,6 +164,18 @@ public record SearchRecord(
         + new OverlapTable(overlaps).suspected();
   }
 
+  /**
+   * Counts the trials with no effect or no verdict. The simulator gives a reason for each, and a
+   * search of real copies has them only in its tables.
+   */
+  public long undecided() {
+    return tried.reasons().isEmpty()
+        ? new RecoveryTable(recovery).undecided()
+            + new CallTable(calls).undecided()
+            + new OverlapTable(overlaps).undecided()
+        : tried.undecided();
+  }
+
   /** Returns the outcome in a few words, with the number of warnings. */
   public String title() {
     return title("");
@@ -203,13 +215,7 @@ public record SearchRecord(
 
   /** The failures of a stack count once if they differ only in the kind of fault. */
   private long newBugs() {
-    List<FailureEntry> fresh = failures.stream().filter(each -> each.state() == State.NEW).toList();
-    return fresh.stream().filter(each -> each.diagnoses().isEmpty()).count()
-        + fresh.stream()
-            .flatMap(each -> each.diagnoses().stream())
-            .map(Diagnosis::group)
-            .distinct()
-            .count();
+    return distinctFailures().stream().filter(each -> each.state() == State.NEW).count();
   }
 
   /** Returns one line such as {@code 1 new, 2 known in 512 trials}. */
