@@ -85,6 +85,7 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   private final AtomicInteger launches = new AtomicInteger();
   private CopyScenarios scenarios;
   private Optional<TrialPlan> trialPlan = Optional.empty();
+  private Set<String> usualNotes = Set.of();
   private int running;
   private boolean hasStoppedAll;
 
@@ -218,6 +219,16 @@ public final class MadeUpSearch implements Place, RealStack.Copies, SearchProgre
   @Override
   public void say(String words) {
     lines.add(new Line(Duration.ofNanos(time.now()), words));
+  }
+
+  @Override
+  public void usualNotes(Set<String> notes) {
+    usualNotes = notes;
+  }
+
+  /** Returns the notes that the last screen leaves to the page. */
+  public Set<String> usualNotes() {
+    return usualNotes;
   }
 
   @Override

@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
  * @param shard its number among the shards, from 1
  * @param most how many cells, and how many ways to break a call, it may try
  * @param notes hears what the table leaves out
+ * @param usualNotes hears of that instead, if nearly every default table leaves it out
  */
 record RealCells(
     ExplorationSpace space,
@@ -40,7 +41,8 @@ record RealCells(
     int shards,
     long most,
     Optional<Duration> timeLimit,
-    Consumer<String> notes)
+    Consumer<String> notes,
+    Consumer<String> usualNotes)
     implements TablePlan {
   private static final Set<ServiceFault> SIMULATED =
       EnumSet.of(ServiceFault.POWER, ServiceFault.FULL_DISK);
@@ -86,13 +88,15 @@ record RealCells(
    */
   @Override
   public RecoveryTrials table(RealStack target) {
-    RecoveryTrials all =
+    RecoveryTrials applicable =
         RecoveryTrials.of(
-                target,
-                ServiceFault.needing(space.faults()).stream()
-                    .filter(column -> isAsked(column, space.nemesis()))
-                    .toList(),
-                space.nemesis().equals(ExplorationSpace.MAIN) ? List.of() : space.faults())
+            target,
+            ServiceFault.needing(space.faults()).stream()
+                .filter(column -> isAsked(column, space.nemesis()))
+                .toList(),
+            space.nemesis().equals(ExplorationSpace.MAIN) ? List.of() : space.faults());
+    RecoveryTrials all =
+        applicable
             .without(cell -> ComposeTarget.of(target).flatMap(compose -> obstacle(cell, compose)))
             .without(cell ->
                 Optional.of("its updateStrategy is OnDelete")
@@ -103,9 +107,13 @@ record RealCells(
     if (cells.isEmpty() && !space.watchesCalls()) {
       throw new IllegalArgumentException(String.join("; ", all.leftOut()));
     }
-    all.leftOut().forEach(notes);
-    if (space.nemesis().equals(ExplorationSpace.DEFAULT) && !target.hasPods()) {
-      notes.accept("only the simulator has a loss of power, a full disk, and a day that passes");
+    boolean isDefault = space.nemesis().equals(ExplorationSpace.DEFAULT);
+    for (String note : all.leftOut()) {
+      (isDefault && applicable.leftOut().contains(note) ? usualNotes : notes).accept(note);
+    }
+    if (isDefault && !target.hasPods()) {
+      usualNotes.accept(
+          "only the simulator has a loss of power, a full disk, and a day that passes");
     }
     ServiceFault upgrade = target.hasPods() ? ServiceFault.ROLLING_UPDATE : ServiceFault.REPLACE;
     if (!target.nextImages().isEmpty()

@@ -74,6 +74,10 @@ final class RealSearch {
   private final SearchProgress progress;
   private final BooleanSupplier interrupted;
   private final Set<String> notes = new LinkedHashSet<>();
+
+  /** Those of the notes that nearly every search has, and that only the page shows. */
+  private final Set<String> usualNotes = new HashSet<>();
+
   private final Set<String> unclear = new HashSet<>();
   private final CopyScenarios scenarios;
   private final Place place;
@@ -125,7 +129,8 @@ final class RealSearch {
                 plan.step(),
                 plan.bounds().seeds(),
                 timeLimit,
-                notes::add),
+                notes::add,
+                this::usualNote),
             setup,
             place.copies(),
             startNanos);
@@ -156,6 +161,11 @@ final class RealSearch {
     return setup;
   }
 
+  private void usualNote(String note) {
+    notes.add(note);
+    usualNotes.add(note);
+  }
+
   private RealStack stack() {
     return machine.setup().stack();
   }
@@ -166,13 +176,17 @@ final class RealSearch {
 
   ClusterSearch.Result run() throws TrialException, IOException {
     notes.addAll(stack().changes());
-    notes.forEach(note -> progress.say("note: " + note));
+    notes.stream()
+        .filter(note -> !usualNotes.contains(note))
+        .forEach(note -> progress.say("note: " + note));
     TestSuite suite = stack().suite().orElseThrow();
     notes.add(suite.note());
-    if (suite.usesHost() && !stack().hasPods()) {
-      progress.usualNote(suite.note());
-    } else {
+    // Ordeal may have chosen tests in the stack by itself, so the user hears which they are.
+    if (!suite.usesHost() || stack().hasPods()) {
       progress.say(suite.note());
+    }
+    if (!suite.isOfHealth() && !suite.onlyWrites()) {
+      usualNotes.add(suite.note());
     }
     progress.say(
         "starting %s on %s; faults hit %s"
@@ -349,10 +363,12 @@ final class RealSearch {
     List<String> ofEgress =
         egress.tally().map(words -> state.hasEnded() ? words : "so far, " + words).stream()
             .toList();
-    results.notesOfPage().forEach(progress::usualNote);
+    Set<String> usual = new HashSet<>(usualNotes);
+    usual.addAll(results.usualNotes());
     if (egress.isUsual()) {
-      ofEgress.forEach(progress::usualNote);
+      usual.addAll(ofEgress);
     }
+    progress.usualNotes(usual);
     SearchPage saved =
         page.save(
             state,

@@ -16,6 +16,7 @@ import dev.ordeal.search.explorer.SystemProbe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** Hears of a {@link ClusterSearch} as it goes, from several threads. */
 public interface SearchProgress {
@@ -61,8 +62,11 @@ public interface SearchProgress {
   /** Called once for each failure of a stack, as soon as it is understood. */
   default void understood(Diagnosis failure, boolean isConfirmed) {}
 
-  /** Hears that a note of the page need not be printed, since nearly every search has it. */
-  default void usualNote(String note) {}
+  /**
+   * Hears which notes of the page need not be printed, since nearly every search has them. Each
+   * call replaces the last.
+   */
+  default void usualNotes(Set<String> notes) {}
 
   /** Called as soon as a failure is on disk. */
   default void seen(Failure failure, List<String> drawn, Path directory, String command) {}

@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -66,7 +65,6 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   private final boolean silent;
   private final ExploreLine line;
   private final Set<String> said = new HashSet<>();
-  private final Set<String> usualNotes = ConcurrentHashMap.newKeySet();
   private final long createdNanos = System.nanoTime();
   private final Set<String> suspects = new HashSet<>();
   private final Set<String> commands = new HashSet<>();
@@ -79,6 +77,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   private volatile Layout layout = Layout.plain();
   private volatile Optional<SearchPage> saved = Optional.empty();
+  private volatile Set<String> usualNotes = Set.of();
   private volatile List<Diagnosis> pending = List.of();
   private final ShutdownHook interruption = new ShutdownHook(this::interrupted);
 
@@ -161,8 +160,8 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   }
 
   @Override
-  public void usualNote(String note) {
-    usualNotes.add(note);
+  public void usualNotes(Set<String> notes) {
+    usualNotes = Set.copyOf(notes);
   }
 
   /** Says how long the search will take. */

@@ -63,7 +63,10 @@ class DockerTrafficTests {
   void a_stop_that_drains_drops_nothing() throws IOException {
     Result result = search(command("drains"), "front", "action:restart", 1);
 
-    assertThat(result.out()).contains("Ordeal repeats 2 requests").doesNotContain("dropped");
+    assertThat(result.out()).doesNotContain("dropped");
+    assertThat(stack.page().resolve("index.html"))
+        .content(ISO_8859_1)
+        .contains("Ordeal repeats 2 requests");
     assertThat(stack.cell("front", "restart").state()).isEqualTo(RecoveryCell.State.RECOVERED);
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environments.egress.EgressPolicy;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.nightly.JunitXml;
 import dev.ordeal.recovery.check.MadeUpCopy;
@@ -65,7 +66,10 @@ class WholeSearchTests {
     }
 
     static Search of(MadeUpStack stack, int room, long seeds, Optional<Duration> limit) {
-      MadeUpSearch place = new MadeUpSearch(stack, room, seeds, limit, folder);
+      return of(stack, room, new MadeUpSearch(stack, room, seeds, limit, folder));
+    }
+
+    static Search of(MadeUpStack stack, int room, MadeUpSearch place) {
       try {
         ClusterSearch.Result result = place.search();
         SearchSummary summary = new SearchSummary(result, place.bounds());
@@ -75,7 +79,7 @@ class WholeSearchTests {
             place,
             result.page(),
             summary.exitCode(),
-            summary.text(notes -> notes, Set.of(), Layout.ofCopies(Terminal.NONE)));
+            summary.text(notes -> notes, place.usualNotes(), Layout.ofCopies(Terminal.NONE)));
       } catch (TrialException | IOException | RuntimeException e) {
         throw new AssertionError(stack + " with room for " + room, e);
       }
@@ -233,6 +237,38 @@ class WholeSearchTests {
   }
 
   @Test
+  void only_the_page_has_the_notes_that_every_search_has() {
+    List<String> usual =
+        List.of(
+            "only the simulator has",
+            "judges recovery",
+            "the way out of the stack is closed",
+            "no connection left the stack",
+            "requests of the tests (",
+            "Ordeal has learned",
+            "the table has no 'first start'");
+    holds(
+        stack -> stack.is(Trait.PLAIN) || stack.is(Trait.STUCK_AFTER_KILL),
+        search ->
+            usual.stream().noneMatch(search.log()::contains)
+                && usual.stream().allMatch(String.join("\n", search.record().notes())::contains));
+  }
+
+  @Test
+  void the_screen_says_what_is_repeated_if_traffic_can_leave_the_stack() {
+    MadeUpStack stack = MadeUpStack.draw(0);
+    MadeUpSearch place = new MadeUpSearch(stack, 1, 1, Optional.empty(), folder.resolve("open"));
+    place.egress().become(EgressPolicy.State.OPEN, "it is made up");
+
+    Search search = Search.of(stack, 1, place);
+
+    assertThat(place.lines())
+        .anyMatch(line -> line.text().startsWith("note: Ordeal repeats "))
+        .anyMatch(line -> line.text().startsWith("note: Ordeal cannot see what leaves"));
+    assertThat(search.lastScreen()).contains("note: Ordeal repeats ", "cannot see what leaves");
+  }
+
+  @Test
   void each_planted_failure_is_confirmed() {
     holds(
         is(Truth.FAILS),
@@ -250,8 +286,7 @@ class WholeSearchTests {
     holds(
         stack -> stack.is(Trait.SLOW_TESTS_THAT_COUNT),
         search ->
-            search
-                    .log()
+            String.join("\n", search.record().notes())
                     .contains(
                         "Ordeal has learned %s of the %1$s requests"
                             .formatted(2 * search.stack().kinds()))

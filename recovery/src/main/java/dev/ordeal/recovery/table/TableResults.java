@@ -2,6 +2,7 @@ package dev.ordeal.recovery.table;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.environments.RealStack;
+import dev.ordeal.harness.target.HostAccess;
 import dev.ordeal.recovery.Baseline;
 import dev.ordeal.recovery.EgressNotes;
 import dev.ordeal.recovery.TrafficNote;
@@ -52,6 +53,11 @@ public final class TableResults {
 
   private final Set<String> trafficNotes = new HashSet<>();
 
+  /** Those of them that matter only if the traffic can reach something outside of the copies. */
+  private final Set<String> notesOfReach = new HashSet<>();
+
+  private boolean sharesResources;
+
   /** The lessons whose flows the page lists. */
   private Optional<Lessons> shown = Optional.empty();
 
@@ -80,6 +86,7 @@ public final class TableResults {
   /** Begins the table of a stack, with the answers that the planner has kept. */
   void plan(RealStack stack) {
     traffic.clear();
+    sharesResources = stack.host().flatMap(HostAccess::shared).isPresent();
     notes.removeAll(trafficNotes);
     planWithOutside(plan.table(stack), stack);
   }
@@ -137,6 +144,20 @@ public final class TableResults {
     note(words);
   }
 
+  private void noteOfReach(String words) {
+    trafficNotes.add(words);
+    notesOfReach.add(words);
+    notes.add(words);
+    if (!isContained()) {
+      say(words);
+    }
+  }
+
+  /** Returns whether nothing that the copies do can reach the user's data or another host. */
+  private boolean isContained() {
+    return !sharesResources && new EgressNotes(copies.egress()).isUsual();
+  }
+
   /** Each copy measures its own traffic, and the first speaks for all unless another has none. */
   void sends(TrafficNote begun) {
     if (traffic.stream().noneMatch(each -> each.hasRequests() == begun.hasRequests())) {
@@ -149,12 +170,16 @@ public final class TableResults {
         said.add(begun.words()); // Only its measured rate is new.
       }
       saidTraffic = Optional.of(begun);
-      noteOfTraffic(begun.words());
+      if (begun.hasRequests()) {
+        noteOfReach(begun.words());
+      } else {
+        noteOfTraffic(begun.words());
+      }
     }
     traffic.add(begun);
   }
 
-  /** Says how many requests have flows. Only the page lists the others. */
+  /** Notes how many requests have flows. The screen says so only if none has. */
   void taught(Lessons lessons) {
     // The flows that write say more than the reads that follow them.
     if (shown.filter(Lessons::spoilsTests).isPresent()) {
@@ -162,14 +187,30 @@ public final class TableResults {
     }
     shown.map(Lessons::flows).map(Flows::words).ifPresent(notes::remove);
     shown = Optional.of(lessons);
-    note(lessons.flows().words());
+    notes.add(lessons.flows().words());
+    if (lessons.flows().byStep().isEmpty()) {
+      say(lessons.flows().words());
+    }
     if (lessons.spoilsTests()) {
       note(Lessons.OF_SPOILED_TESTS);
     }
   }
 
-  /** Returns those of its notes that are too long for the screen. */
-  public List<String> notesOfPage() {
+  /** Returns those of its notes that only the page shows, since nearly every search has them. */
+  public Set<String> usualNotes() {
+    Set<String> usual = new HashSet<>(notesOnRequests());
+    shown
+        .map(Lessons::flows)
+        .filter(flows -> !flows.byStep().isEmpty())
+        .map(Flows::words)
+        .ifPresent(usual::add);
+    if (isContained()) {
+      usual.addAll(notesOfReach);
+    }
+    return usual;
+  }
+
+  private List<String> notesOnRequests() {
     return shown.map(Lessons::flows).stream()
         .flatMap(each ->
             Stream.concat(
@@ -195,7 +236,7 @@ public final class TableResults {
     // A look takes two runs, and the copies take turns at the tests.
     guessOfLook = Duration.ofNanos(8 * baseline.runNanos()).plusSeconds(2);
     planWithOutside(trials, setup.stack());
-    noteOfTraffic(new EgressNotes(copies.egress()).beforeFaults(setup.traffic()));
+    noteOfReach(new EgressNotes(copies.egress()).beforeFaults(setup.traffic()));
     copies.leftBehind().forEach(this::say);
   }
 
@@ -343,7 +384,7 @@ public final class TableResults {
   }
 
   public List<String> notes() {
-    return Stream.of(notes, notesOfPage(), planner.otherFailures())
+    return Stream.of(notes, notesOnRequests(), planner.otherFailures())
         .flatMap(Collection::stream)
         .toList();
   }
