@@ -26,7 +26,7 @@ public sealed interface CopyEvent {
     public String activity() {
       return run.isGood()
           ? "watching whether the tests keep passing"
-          : "waiting for the tests to pass: %.200s".formatted(run.problem());
+          : "waiting for the tests to pass: " + run.problem();
     }
   }
 

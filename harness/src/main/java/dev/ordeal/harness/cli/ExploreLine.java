@@ -33,8 +33,8 @@ final class ExploreLine implements AutoCloseable {
   /** The cells of real copies are printed as they fill, so a log needs fewer signs of life. */
   private static final Duration QUIET_OF_COPIES = Duration.ofMinutes(2);
 
-  /** With the time before it, a sign of life stays within 120 columns. */
-  private static final Terminal SIGN_OF_LIFE = new Terminal(false, 104, false);
+  /** How many lines of a status follow its first. They hold the longest cause that is quoted. */
+  private static final int MOST_CONTINUED = 6;
 
   private static final long TICK_MILLIS = 1_000;
   private static final long SECOND = 1_000_000_000L;
@@ -87,7 +87,7 @@ final class ExploreLine implements AutoCloseable {
                 : "%d of %d cells, ".formatted(table.tried(), table.cells().size()))
             + progress.left().map(range -> range.words() + ": ").orElse("")
             + progress.activity();
-    heartbeat.setStatus(SIGN_OF_LIFE.fit(status));
+    heartbeat.setStatus(status);
     if (isLive() && !isClosed) {
       List<String> below = new ArrayList<>(findings);
       progress
@@ -100,9 +100,20 @@ final class ExploreLine implements AutoCloseable {
           .stream().limit(MOST_ROWS).forEach(lines::add);
       below.stream().limit(MOST_FINDINGS).forEach(lines::add);
       long seconds = (System.nanoTime() - sinceNanos) / SECOND;
-      lines.add("%d:%02d  %s".formatted(seconds / 60, seconds % 60, status));
+      lines.addAll(wrapped("%d:%02d  %s".formatted(seconds / 60, seconds % 60, status)));
       line.show(lines);
     }
+  }
+
+  /** An error ends with its cause, so a status that is too long loses its middle. */
+  private List<String> wrapped(String status) {
+    List<String> lines = Layout.ofCopies(line.terminal()).sentences(status).lines().toList();
+    if (lines.size() <= 1 + MOST_CONTINUED) {
+      return lines;
+    }
+    return Stream.concat(
+            Stream.of(lines.getFirst() + " …"), lines.stream().skip(lines.size() - MOST_CONTINUED))
+        .toList();
   }
 
   private void drawTrials() {
@@ -118,12 +129,13 @@ final class ExploreLine implements AutoCloseable {
       line.show(
           Stream.concat(
                   RecoveryText.table(table, line.terminal()).stream().limit(MOST_ROWS),
-                  Stream.of(
+                  wrapped(
                       "%s%s, %s s"
                           .formatted(
                               rest.map(time -> time + ": ").orElse(""),
                               status,
-                              (now - sinceNanos) / SECOND)))
+                              (now - sinceNanos) / SECOND))
+                      .stream())
               .toList());
     }
   }

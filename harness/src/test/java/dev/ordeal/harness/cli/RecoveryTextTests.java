@@ -2,6 +2,8 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.recovery.CopyEvent;
+import dev.ordeal.recovery.Observation;
 import dev.ordeal.recovery.table.TableProgress;
 import dev.ordeal.report.search.Diagnosis;
 import dev.ordeal.report.search.RecoveryCell;
@@ -71,7 +73,8 @@ class RecoveryTextTests {
       line.copiesAt(
           new TableProgress(
               "trying db, outage",
-              Optional.of(new TableProgress.Range(Duration.ofSeconds(130), Duration.ofMinutes(9))),
+              Optional.of(
+                  new TableProgress.Range(Duration.ofSeconds(130), Duration.ofMinutes(9), false)),
               Set.of(new TableProgress.Running("db", "outage")),
               List.of(
                   new Diagnosis(
@@ -83,6 +86,22 @@ class RecoveryTextTests {
             "db       suspected  running  .\n",
             "SUSPECTED  api does not recover\n",
             "0 of 3 cells, 2 to 9 min left: trying db, outage");
+  }
+
+  @Test
+  void the_status_shows_the_cause_at_the_end_of_a_long_error() {
+    String error = "exited with code 1: " + "in a test | ".repeat(70) + "ECONNREFUSED";
+    Observation run = new Observation(0, 1, 0, Optional.of(error), "", List.of());
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text);
+    try (ExploreLine line =
+        new ExploreLine(new LiveLine(out, new Terminal(true, 60, false)), out, false)) {
+      line.copiesAt(
+          new TableProgress(
+              new CopyEvent.Observed(run).activity(), Optional.empty(), Set.of(), List.of()));
+      line.draw();
+    }
+    assertThat(text.toString()).contains("waiting for the tests", "ECONNREFUSED", "\033[6A");
   }
 
   @Test

@@ -37,6 +37,10 @@ public final class Copy {
 
   final Batch batch = new Batch();
   String activity = "starting the stack";
+
+  /** Whether its activity quotes an error of the tests. */
+  boolean isFailing;
+
   Optional<String> knownStuck = Optional.empty();
 
   private final List<Question> served = new ArrayList<>();

@@ -29,6 +29,9 @@ public final class TableMachine {
   /** How long it takes to remove the copies and write the page, on a busy machine. */
   private static final Duration REMOVAL = Duration.ofSeconds(20);
 
+  /** The status names this many of the trials that run, so that it fits into a line. */
+  private static final int MOST_NAMED = 3;
+
   /** What holds from one beginning of the table to the next. */
   private final class Beginning {
     final Dispatcher dispatcher;
@@ -181,6 +184,7 @@ public final class TableMachine {
   private boolean hear(Copy copy, CopyEvent news) {
     if (news instanceof CopyEvent.Observed observed) {
       copy.activity = observed.activity();
+      copy.isFailing = !observed.run().isGood();
       return observed(copy, observed.run());
     } else if (news instanceof CopyEvent.Started started) {
       started(copy, started.baseline());
@@ -199,6 +203,7 @@ public final class TableMachine {
       present.turns.release(copy, now);
     } else if (news instanceof CopyEvent.Working working) {
       copy.activity = working.activity();
+      copy.isFailing = false;
     } else if (news instanceof CopyEvent.Taught taught && lessons.isEmpty()) {
       lessons = Optional.of(taught.lessons());
       dispatcher().use(taught.lessons());
@@ -546,7 +551,8 @@ public final class TableMachine {
         .map(left ->
             new TableProgress.Range(
                 Collections.min(List.of(range.least(), left)),
-                Collections.min(List.of(range.most(), left))))
+                Collections.min(List.of(range.most(), left)),
+                range.hasSuspicion()))
         .orElse(range);
   }
 
@@ -564,12 +570,18 @@ public final class TableMachine {
                         : ((Job.Trial) job).question().fault().name())
             .distinct()
             .toList();
-    if (all.size() == 1 || (present.baseline.isEmpty() && !all.isEmpty())) {
+    // A copy runs the tests to make calls and overlaps happen, and not to see them recover.
+    boolean isOfCalls =
+        all.stream()
+            .anyMatch(each -> !each.isFailing && each.job().filter(Job::isOfCalls).isPresent());
+    if (!isOfCalls && (all.size() == 1 || (present.baseline.isEmpty() && !all.isEmpty()))) {
       return names.stream().map(name -> name + ": ").collect(Collectors.joining())
           + all.get(0).activity;
     }
     return names.isEmpty()
         ? "starting and checking copies of the stack"
-        : "trying " + String.join("; ", names);
+        : "trying "
+            + names.stream().limit(MOST_NAMED).collect(Collectors.joining("; "))
+            + (names.size() > MOST_NAMED ? "; and " + (names.size() - MOST_NAMED) + " more" : "");
   }
 }

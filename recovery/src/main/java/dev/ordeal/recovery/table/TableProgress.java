@@ -18,12 +18,19 @@ public record TableProgress(
   /** A cell that has a trial on some copy. */
   public record Running(String service, String fault) {}
 
-  /** How long a search may still take. */
-  public record Range(Duration least, Duration most) {
+  /**
+   * How long a search may still take.
+   *
+   * @param hasSuspicion whether that depends on a failure that may still need its long wait
+   */
+  public record Range(Duration least, Duration most, boolean hasSuspicion) {
     public String words() {
       long from = least.toMinutes();
       long to = most.minusNanos(1).toMinutes() + 1;
-      return (from == 0 ? "up to " : from + " to ") + Math.max(from + 1, to) + " min left";
+      return (from == 0 ? "up to " : from + " to ")
+          + Math.max(from + 1, to)
+          + " min left"
+          + (hasSuspicion ? ", depending on a suspected failure" : "");
     }
   }
 }

@@ -43,7 +43,8 @@ record TimeLeft(
         ofCells
             .plus(ofCalls)
             .multipliedBy(2)
-            .plus(ofDoubt.multipliedBy(doubts == 0 ? 0 : 1 + 2 * doubts / (workers + 1))));
+            .plus(ofDoubt.multipliedBy(doubts == 0 ? 0 : 1 + 2 * doubts / (workers + 1))),
+        doubts > 0);
   }
 
   /** Gives each expected trial to the one of these many copies that is free first. */
