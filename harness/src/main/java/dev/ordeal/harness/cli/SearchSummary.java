@@ -112,7 +112,13 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
           : "most trials had no verdict";
     }
     if (lacksCells()) {
-      return "not every service has had the main faults";
+      return "not every service has had the main faults (%s)"
+          .formatted(Phrases.joined(new RecoveryTable(search().recovery()).neededFaults(), 0));
+    }
+    for (RecoveryCell cell : search().recovery()) {
+      if (cell.state() == RecoveryCell.State.COMMAND_IN_VAIN) {
+        return "the action %s had no effect".formatted(cell.fault());
+      }
     }
     if (new CallTable(search().calls()).isDoubtful()) {
       return "a broken call has no verdict";
@@ -121,7 +127,8 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
       return "an overlap has no verdict";
     }
     if (!search().untried().isEmpty()) {
-      return "the search left out %s, which a pass needs".formatted(search().untried().getFirst());
+      return "the search left out %s, which is required for a pass"
+          .formatted(search().untried().getFirst());
     }
     return search().count(FailureEntry.State.NOT_CHECKED) > 0
         ? "a known scenario could not be checked"

@@ -870,6 +870,35 @@ class WholeSearchTests {
   }
 
   @Test
+  void the_time_left_says_why_its_range_is_wide_while_a_failure_is_suspected() {
+    Predicate<Search> saysSo =
+        search ->
+            search.place().glances().stream()
+                .flatMap(glance -> glance.progress().left().stream())
+                .anyMatch(range -> range.words().endsWith(", depending on a suspected failure"));
+    holds(stack -> stack.is(Trait.STUCK_AFTER_KILL), saysSo);
+    holds(stack -> stack.is(Trait.PLAIN), saysSo.negate());
+  }
+
+  @Test
+  void the_progress_of_a_single_copy_says_that_it_tries_overlaps() {
+    assertThat(Search.of(MadeUpStack.draw(0), 1).place().glances())
+        .extracting(glance -> glance.progress().activity())
+        .contains("trying overlaps")
+        .noneMatch(words -> words.startsWith("overlaps: watching"));
+  }
+
+  @Test
+  void a_result_without_a_verdict_names_what_it_lacks() {
+    holds(
+        is(Truth.IN_VAIN),
+        search ->
+            search.log().contains("result: unknown, because the action switchover had no effect"));
+    assertThat(Search.of(MadeUpStack.draw(0), 2, 3, Optional.empty()).log())
+        .contains("has had the main faults (kill, restart, outage and replace)");
+  }
+
+  @Test
   void the_last_screen_of_a_log_stays_within_120_columns_except_for_paths() {
     holds(
         any -> true,

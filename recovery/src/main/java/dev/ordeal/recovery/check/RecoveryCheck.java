@@ -611,7 +611,7 @@ final class RecoveryCheck {
       stored =
           RecoveryResult.of(
               Outcome.UNCLEAR,
-              "This copy waited too briefly for a verdict, which other copies give. "
+              "This trial has no verdict, since Ordeal waited only briefly on this copy of the stack. The page of the search has the result of its fault. "
                   + result.words());
     }
     if (!result.outcome().isPass() && !(isLook && evidence.doTestsPass())) {

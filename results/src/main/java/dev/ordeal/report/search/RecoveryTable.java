@@ -109,6 +109,11 @@ public record RecoveryTable(List<RecoveryCell> cells) {
     return main.isEmpty() ? cells : main;
   }
 
+  /** Returns the columns that a pass needs. */
+  public List<String> neededFaults() {
+    return needed().stream().map(RecoveryCell::fault).distinct().toList();
+  }
+
   /** Returns how many of the cells that a pass needs were not tried. */
   public long missing() {
     return needed().stream().filter(each -> each.state() == State.NOT_TRIED).count();

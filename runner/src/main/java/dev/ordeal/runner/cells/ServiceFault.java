@@ -60,7 +60,7 @@ public enum ServiceFault {
       return ifFixed(service);
     }
   },
-  STARTS_LATE("kill", "a reboot at which %s starts late") {
+  STARTS_LATE("kill", "a reboot at which other services restart at once and %s starts late") {
     @Override
     List<WalkStep> steps(Service service, List<Service> all) {
       List<String> early = bootedBefore(service, all);
