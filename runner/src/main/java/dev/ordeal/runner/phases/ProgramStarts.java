@@ -4,7 +4,6 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.environments.Deployment;
 import dev.ordeal.environments.SimulatedPrograms;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
@@ -47,7 +46,7 @@ public final class ProgramStarts {
 
   /** Starts the program of each client thread, if the target has such clients. */
   public void begin(Runnable then) {
-    if (!TargetFile.hasClientPrograms(ServicesTarget.clientsOf(plan.target()))
+    if (!TargetFile.hasClientPrograms(plan.target())
         || !plan.target().functions().contains(READ.f())) {
       then.run();
     } else if (deployment instanceof SimulatedPrograms) {

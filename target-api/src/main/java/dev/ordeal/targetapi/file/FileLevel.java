@@ -27,8 +27,7 @@ public final class FileLevel {
   }
 
   private static Map<String, Object> promised(Target target, Settings workload) {
-    return TargetAbilities.of(target)
-        .find(FileTarget.class)
+    return FileTarget.in(target)
         .filter(_ -> workload.declared().contains(Consistency.PROMISES))
         .map(file -> file.promises().ofRegisters())
         .orElse(Map.of());

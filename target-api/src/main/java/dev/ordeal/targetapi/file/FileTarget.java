@@ -20,6 +20,7 @@ import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PromisingTarget;
 import dev.ordeal.harness.target.RefusedLogin;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -75,6 +76,11 @@ record FileTarget(
         UpgradableTarget,
         MaintainedTarget,
         MembershipTarget {
+
+  /** Returns the file that describes a target, or the clients of its Compose services. */
+  static Optional<FileTarget> in(Target target) {
+    return TargetAbilities.of(ServicesTarget.clientsOf(target)).find(FileTarget.class);
+  }
 
   /** Returns the path as it was given, so that commands and stored trials find the file. */
   @Override

@@ -1,7 +1,6 @@
 package dev.ordeal.targetapi.file;
 
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.text.Sha256;
 import dev.ordeal.targetapi.yaml.Value;
 import java.util.ArrayList;
@@ -46,9 +45,7 @@ public record Fingerprint(String file, SortedMap<String, String> variables) {
 
   /** Returns the fingerprint of a target that a file describes. */
   public static Optional<Fingerprint> of(Target target) {
-    return TargetAbilities.of(target)
-        .find(FileTarget.class)
-        .map(file -> of(file.source().root(), file.source().variables()));
+    return FileTarget.in(target).map(file -> of(file.source().root(), file.source().variables()));
   }
 
   /**

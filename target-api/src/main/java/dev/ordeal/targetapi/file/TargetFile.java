@@ -2,7 +2,6 @@ package dev.ordeal.targetapi.file;
 
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.targetapi.installed.SharedFiles;
@@ -63,23 +62,17 @@ public final class TargetFile {
 
   /** Returns whether a file describes the target. */
   public static boolean describes(Target target) {
-    return TargetAbilities.of(target).has(FileTarget.class);
+    return FileTarget.in(target).isPresent();
   }
 
   /** Returns whether a file describes the target, and needs a {@link FormingClient}. */
   public static boolean formsCluster(Target target) {
-    return TargetAbilities.of(target)
-        .find(FileTarget.class)
-        .filter(FileTarget::needsSetup)
-        .isPresent();
+    return FileTarget.in(target).filter(FileTarget::needsSetup).isPresent();
   }
 
   /** Returns whether a file describes the target, and each of its clients is a process. */
   public static boolean hasClientPrograms(Target target) {
-    return TargetAbilities.of(target)
-        .find(FileTarget.class)
-        .flatMap(FileTarget::clientProgram)
-        .isPresent();
+    return FileTarget.in(target).flatMap(FileTarget::clientProgram).isPresent();
   }
 
   /**
@@ -87,18 +80,14 @@ public final class TargetFile {
    * one.
    */
   public static String atSettings(Target target, String message) {
-    return TargetAbilities.of(target)
-        .find(FileTarget.class)
+    return FileTarget.in(target)
         .map(file -> file.own().place().wrong(message).getMessage())
         .orElse(message);
   }
 
   /** Returns whether a file describes the target, and takes the client of another target. */
   public static boolean hasBuiltInClient(Target target) {
-    return TargetAbilities.of(target)
-        .find(FileTarget.class)
-        .flatMap(FileTarget::borrowedClients)
-        .isPresent();
+    return FileTarget.in(target).flatMap(FileTarget::borrowedClients).isPresent();
   }
 
   /**
