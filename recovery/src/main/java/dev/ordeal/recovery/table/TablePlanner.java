@@ -431,7 +431,7 @@ final class TablePlanner {
                 .filter(once ->
                     each.isSettledAs(shown -> shown != once.outcome() && shown != Outcome.UNCLEAR))
                 .map(once ->
-                    "%s is suspected, and not confirmed: %s"
+                    "%s also showed this on one copy, and no other copy confirmed it: %s"
                         .formatted(each.fault().name(), once.result().words()))
                 .stream())
         .toList();

@@ -22,3 +22,4 @@ http:
     body: ${value}
     ok: *done
     mismatch: *other
+leader: {request: GET /v1/status/leader}
