@@ -180,9 +180,7 @@ class SealedStoreTests {
     String once = STORE.replace("after-start: {", "after-start:\n  - {request: GET /fresh}\n  - {");
 
     Result result =
-        test(
-            once,
-            "--on=sim --nemesis=kill@1s+1s --time-limit=3s --rate=3 --clients=1 --set=patience=2s");
+        test(once, "--on=sim --nemesis=kill@1s+1s --time-limit=3s --rate=3 --clients=1");
 
     assertThat(Result.unwrapped(result.out()))
         .as(result.err())
@@ -295,7 +293,7 @@ class SealedStoreTests {
                 - sh
                 - -c
                 - echo 'ERROR the license is not yet valid'; sleep 1000
-            built-in: etcd
+            built-in: paxos
             """);
 
     Result result = Result.of("explore", "--target=" + file, "--store=" + folder.resolve("runs"));
