@@ -5,11 +5,11 @@ import dev.ordeal.environments.Liveness;
 import dev.ordeal.environments.ObservedViolation;
 import dev.ordeal.environments.SimulatedPrograms;
 import dev.ordeal.environments.Trace;
-import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.Violation;
+import dev.ordeal.targetapi.file.TargetFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +100,7 @@ public final class Stalls {
                       String.join(" ", in),
                       what,
                       TimeUnit.NANOSECONDS.toSeconds(liveness.failoverNanos()),
-                      abilities.has(DescribedTarget.class)
+                      TargetFile.describes(target)
                           ? "to the target file: survives: {nodes: minority}"
                           : "to your SearchableTarget: servesWithMajority() { return true; }"));
     }
