@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -23,6 +24,14 @@ final class MountIsolation {
   private static final int CHARACTER_DEVICE = 0x2000;
   private static final int BLOCK_DEVICE = 0x6000;
   private static final int SOCKET = 0xC000;
+
+  /**
+   * The devices that a copy may use without harm. Any other may be a modem or a disk, or a watchdog
+   * that restarts the machine when its service is killed.
+   */
+  private static final Pattern HARMLESS_DEVICES =
+      Pattern.compile(
+          "/dev/(null|zero|full|u?random|kmsg|fuse|net/tun|kvm|kfd|dxg|dri(/.*)?|nvidia.*)");
 
   /**
    * A use of a path of this machine.
@@ -56,8 +65,9 @@ final class MountIsolation {
           }
           for (JsonNode device : service.path("devices")) {
             String source = device.path("source").asString(device.asString("").split(":", -1)[0]);
-            if (hasType(Path.of(source), BLOCK_DEVICE)) {
-              sharing.require(source, "service %s has the disk %s".formatted(name, source));
+            // The engine also takes names, such as nvidia.com/gpu=all.
+            if (Path.of(source).isAbsolute() && !isHarmlessDevice(Path.of(source))) {
+              sharing.require(source, "service %s has the device %s".formatted(name, source));
             }
           }
           service.remove("volume_driver");
@@ -114,7 +124,7 @@ final class MountIsolation {
   private void bind(String user, String source, boolean writes, Consumer<String> redirect) {
     String name = source.replace("$$", "$");
     Path path = real(Path.of(name).toAbsolutePath().normalize());
-    if (sharing.allows(name) || hasType(path, CHARACTER_DEVICE)) {
+    if (sharing.allows(name) || isHarmlessDevice(path)) {
       return;
     }
     boolean ofKernel =
@@ -124,6 +134,7 @@ final class MountIsolation {
     if (hasType(path, SOCKET)
         || hasType(path, PIPE)
         || hasType(path, BLOCK_DEVICE)
+        || hasType(path, CHARACTER_DEVICE)
         || (writes && (ofKernel || path.getParent() == null))) {
       sharing.require(name, "%s mounts %s, which cannot be copied".formatted(user, name));
     } else if (!ofKernel) {
@@ -131,6 +142,10 @@ final class MountIsolation {
       binds.add(
           new Bind(name, path, writes || Files.notExists(path) || holdsSocket(path), redirect));
     }
+  }
+
+  private static boolean isHarmlessDevice(Path path) {
+    return HARMLESS_DEVICES.matcher(path.normalize().toString()).matches();
   }
 
   private static Path real(Path path) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a resolved Compose file is rewritten, in the forms of both Compose 1 and its successors. */
 class IsolationTests {
@@ -74,6 +75,11 @@ class IsolationTests {
           services: {a: {pid: 'container:c', external_links: [d]}} | c,d
           services: {a: {volumes_from: ['container:c:rw']}} | c
           services: {a: {volumes: ['/sys:/sys:rw']}} | /sys
+          services: {a: {devices: ['/dev/watchdog:/dev/watchdog']}} | /dev/watchdog
+          services: {a: {devices: [{source: /dev/ttyUSB0, target: /dev/modem}]}} | /dev/ttyUSB0
+          services: {a: {devices: [/dev/bus/usb]}} | /dev/bus/usb
+          services: {a: {devices: [/dev/dri/../mem]}} | /dev/dri/../mem
+          services: {a: {volumes: ['/dev/tty:/dev/printer:ro']}} | /dev/tty
           services: {a: {ports: ['9:9'], environment: {ADVERTISED: 'A://a:8,B://localhost:9'}}} | 9
           services: {a: {volumes: ['v:/v']}}, volumes: {v: {name: p_v, driver: cloud}} | v
           services: {a: {volumes: ['v:/v']}}, volumes: {v: {driver_opts: {type: nfs, device: ':/x'}}} | v
@@ -82,6 +88,17 @@ class IsolationTests {
   void the_rest_is_refused_unless_it_is_shared(String yaml, String names) throws Exception {
     assertThatThrownBy(() -> isolated(yaml)).hasMessageEndingWith("--share " + names);
     assertThat(isolated(yaml, names.split(",", -1)).services()).containsKey("a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "devices: [/dev/fuse, '/dev/net/tun:/dev/net/tun', /dev/kvm]",
+        "devices: [/dev/dri, /dev/dri/renderD128, /dev/nvidia0, nvidia.com/gpu=all]",
+        "volumes: ['/dev/urandom:/dev/random', '/dev/null:/app/.env']"
+      })
+  void a_device_that_holds_nothing_of_the_users_needs_no_sharing(String keys) throws Exception {
+    assertThat(isolated("services: {a: {%s}}".formatted(keys)).services()).containsKey("a");
   }
 
   @Test

@@ -305,7 +305,7 @@ class LiveProjectTests {
       value = {
         "fallocate -l 1025M large | large | volumes | it is larger than 1 GiB",
         "mknod mounted b 0 1 | mounted | volumes | which cannot be copied",
-        "mknod disk b 0 1 | disk | devices | has the disk"
+        "mknod disk b 0 1 | disk | devices | has the device"
       })
   void what_cannot_be_copied_is_refused(String making, String name, String key, String why)
       throws Exception {
