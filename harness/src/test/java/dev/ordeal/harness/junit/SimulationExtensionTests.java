@@ -66,6 +66,14 @@ class SimulationExtensionTests {
   }
 
   @Test
+  void the_java_of_images_is_read_from_the_configuration_of_junit() {
+    DiscoverySelector test = selectMethod(TillExamples.class, "retries_blindly", World.class);
+
+    assertThat(run(test, Map.of("ordeal.imageJava", "borrowed")).get("retries_blindly"))
+        .endsWith("must be own, tuned or hosted, not borrowed");
+  }
+
+  @Test
   void finds_the_lost_answer_and_gives_a_line_that_repeats_it() {
     String failure = said.get("retries_blindly");
     assertThat(failure)

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.junit;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.ordeal.environments.simulated.jvm.ImageJava;
 import dev.ordeal.environments.simulated.jvm.ProgramWorld;
 import dev.ordeal.environments.simulated.jvm.StartDate;
 import dev.ordeal.environments.simulated.worker.WorkerHost;
@@ -147,6 +148,7 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
             "250ms",
             text -> text.matches("0(m?s)?") ? Duration.ZERO : Durations.parse(text)),
         setting(test, "races", "libraries", SimulationSearch::includesLibraries),
+        setting(test, ImageJava.SETTING, ImageJava.HOSTED.toString(), ImageJava::named),
         test.getConfigurationParameter("ordeal.date")
             .map(day ->
                 setting(

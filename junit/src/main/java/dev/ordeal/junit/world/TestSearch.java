@@ -1,6 +1,7 @@
 package dev.ordeal.junit.world;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.environments.simulated.jvm.ImageJava;
 import dev.ordeal.environments.simulated.jvm.TestBed;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
@@ -68,6 +69,7 @@ public final class TestSearch {
       LongFunction<String> command,
       Duration hold,
       boolean inLibraries,
+      ImageJava imageJava,
       Optional<LocalDate> date) {
     /** Creates a request that switches no threads. */
     public Request(
@@ -88,30 +90,7 @@ public final class TestSearch {
           command,
           Duration.ZERO,
           false,
-          Optional.empty());
-    }
-
-    /** Creates a request without a date. */
-    public Request(
-        TestMethod test,
-        Trial named,
-        long firstSeed,
-        int seeds,
-        Duration budget,
-        Duration timeLimit,
-        LongFunction<String> command,
-        Duration hold,
-        boolean inLibraries) {
-      this(
-          test,
-          named,
-          firstSeed,
-          seeds,
-          budget,
-          timeLimit,
-          command,
-          hold,
-          inLibraries,
+          ImageJava.HOSTED,
           Optional.empty());
     }
 
@@ -126,6 +105,7 @@ public final class TestSearch {
           command,
           hold,
           inLibraries,
+          imageJava,
           Optional.of(day));
     }
 

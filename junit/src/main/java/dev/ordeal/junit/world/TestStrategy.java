@@ -3,7 +3,6 @@ package dev.ordeal.junit.world;
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
-import dev.ordeal.environments.simulated.jvm.ImageJava;
 import dev.ordeal.environments.simulated.jvm.Races;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.runner.Debugging;
@@ -70,9 +69,6 @@ final class TestStrategy implements Strategy {
   private final List<TestRecipe> abandoned = new ArrayList<>();
   private final LongSummaryStatistics laterRunMillis = new LongSummaryStatistics();
   private final boolean mayRedate;
-  private final ImageJava imageJava =
-      ImageJava.named(
-          System.getProperty("ordeal." + ImageJava.SETTING, ImageJava.HOSTED.toString()));
   private volatile Optional<LocalDate> laterDate = Optional.empty();
   private Optional<TestRecipe> saved;
   private long begunMillis;
@@ -190,7 +186,7 @@ final class TestStrategy implements Strategy {
             plain
                 .environment()
                 .with(wanted.settings())
-                .with(saved.map(TestRecipe::imageJava).orElse(imageJava).setting()));
+                .with(saved.map(TestRecipe::imageJava).orElse(request.imageJava()).setting()));
     boolean keepsLogs = runs == 1;
     boolean choosesDate = mayRedate && runs <= 1;
     long least = leastMillis();
