@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 class DocumentedTypesTests {
   private static final Path ROOT = Path.of("../..");
   private static final Pattern ROW =
-      Pattern.compile("(?m)^\\| `(dev\\.ordeal[a-z.]+)` \\| (.*) \\|$");
+      Pattern.compile("(?m)^\\| `(dev\\.ordeal[a-z0-9.]+)` \\| (.*) \\|$");
   private static final Pattern IMPORT =
-      Pattern.compile("import (?:static )?(dev\\.ordeal(?:\\.[a-z]+)+\\.[A-Z]\\w*)");
+      Pattern.compile("import (?:static )?(dev\\.ordeal(?:\\.[a-z0-9]+)+\\.[A-Z]\\w*)");
 
   private static List<String> listed() throws IOException {
     return ROW.matcher(Files.readString(ROOT.resolve("docs/reference/java-api.md")))
