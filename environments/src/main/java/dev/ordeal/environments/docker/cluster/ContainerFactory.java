@@ -98,8 +98,7 @@ record ContainerFactory(
             .withCapAdd(Capability.NET_ADMIN)
             .withPortBindings(bindings);
     String container =
-        client
-            .createContainerCmd(image)
+        NewContainer.of(client, image)
             .withName(plan.cluster() + "-" + node + "-net")
             .withHostName(node)
             .withAliases(node)
@@ -207,8 +206,7 @@ record ContainerFactory(
     variables.forEach((name, value) -> environment.add(name + "=" + value));
     config.withBinds(volumes);
     String container =
-        client
-            .createContainerCmd(image)
+        NewContainer.of(client, image)
             .withName(plan.cluster() + "-" + node)
             .withLabels(labels.of(node, Labels.PROCESS))
             .withEntrypoint(OtherUser.command(launch, DockerNodeView.ROOT))

@@ -79,8 +79,7 @@ record DiskFactory(Machines machines, ClusterPlan plan, Labels labels, Images im
             .withNetworkMode("none")
             .withBinds(new Bind("/dev", new Volume("/dev")));
     String container =
-        client
-            .createContainerCmd(image)
+        NewContainer.of(client, image)
             .withName(plan.cluster() + "-disks")
             .withLabels(labels.ofRole(Labels.DISKS))
             .withEntrypoint("ordeal-disks", "hold")

@@ -15,6 +15,7 @@ import dev.ordeal.environments.docker.cluster.Engine;
 import dev.ordeal.environments.docker.cluster.Images;
 import dev.ordeal.environments.docker.cluster.Labels;
 import dev.ordeal.environments.docker.cluster.Machines;
+import dev.ordeal.environments.docker.cluster.NewContainer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -186,8 +187,7 @@ final class HelperContainers {
 
   private CreateContainerCmd creation(HostConfig config, String node, List<String> command)
       throws EnvironmentException {
-    return client
-        .createContainerCmd(image())
+    return NewContainer.of(client, image())
         .withLabels(labels.of(node, Labels.NETWORK))
         .withEntrypoint(command)
         .withHostConfig(config);

@@ -63,6 +63,7 @@ class EngineChoiceTests {
     useContext(chosen.address());
 
     assertOnlyTheChosenEngineIsAsked();
+    assertThat(home.resolve(".testcontainers.properties")).doesNotExist();
   }
 
   @Test
