@@ -57,7 +57,7 @@ record ClockFactory(Machines machines, ClusterPlan plan, Labels labels, Images i
     Bind volume = volume(plan);
     client.createVolumeCmd().withName(volume.getPath()).withLabels(labels.ofTrial()).exec();
     String container =
-        NewContainer.of(client, image)
+        ImageCommands.createContainer(client, image)
             .withName(plan.cluster() + "-clocks")
             .withLabels(labels.ofRole(Labels.CLOCKS))
             .withEntrypoint("sleep", "infinity")

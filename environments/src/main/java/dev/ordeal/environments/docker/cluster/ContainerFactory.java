@@ -98,7 +98,7 @@ record ContainerFactory(
             .withCapAdd(Capability.NET_ADMIN)
             .withPortBindings(bindings);
     String container =
-        NewContainer.of(client, image)
+        ImageCommands.createContainer(client, image)
             .withName(plan.cluster() + "-" + node + "-net")
             .withHostName(node)
             .withAliases(node)
@@ -206,7 +206,7 @@ record ContainerFactory(
     variables.forEach((name, value) -> environment.add(name + "=" + value));
     config.withBinds(volumes);
     String container =
-        NewContainer.of(client, image)
+        ImageCommands.createContainer(client, image)
             .withName(plan.cluster() + "-" + node)
             .withLabels(labels.of(node, Labels.PROCESS))
             .withEntrypoint(OtherUser.command(launch, DockerNodeView.ROOT))

@@ -79,7 +79,7 @@ record DiskFactory(Machines machines, ClusterPlan plan, Labels labels, Images im
             .withNetworkMode("none")
             .withBinds(new Bind("/dev", new Volume("/dev")));
     String container =
-        NewContainer.of(client, image)
+        ImageCommands.createContainer(client, image)
             .withName(plan.cluster() + "-disks")
             .withLabels(labels.ofRole(Labels.DISKS))
             .withEntrypoint("ordeal-disks", "hold")

@@ -99,8 +99,7 @@ public final class ImageFinder {
       throws EnvironmentException {
     progress.at("pulling image " + name, "");
     try {
-      client
-          .pullImageCmd(ImageName.withTag(name))
+      ImageCommands.pull(client, ImageName.withTag(name))
           .exec(new PullImageResultCallback())
           .awaitCompletion();
     } catch (InterruptedException e) {

@@ -12,10 +12,10 @@ import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.LaunchProgress;
 import dev.ordeal.environments.docker.cluster.BuildProxies;
 import dev.ordeal.environments.docker.cluster.Engine;
+import dev.ordeal.environments.docker.cluster.ImageCommands;
 import dev.ordeal.environments.docker.cluster.Images;
 import dev.ordeal.environments.docker.cluster.Labels;
 import dev.ordeal.environments.docker.cluster.Machines;
-import dev.ordeal.environments.docker.cluster.NewContainer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -187,7 +187,7 @@ final class HelperContainers {
 
   private CreateContainerCmd creation(HostConfig config, String node, List<String> command)
       throws EnvironmentException {
-    return NewContainer.of(client, image())
+    return ImageCommands.createContainer(client, image())
         .withLabels(labels.of(node, Labels.NETWORK))
         .withEntrypoint(command)
         .withHostConfig(config);

@@ -2,7 +2,9 @@ package dev.ordeal.environments.docker.compose;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import com.github.dockerjava.api.model.AuthConfig;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.environments.ClusterPlan;
@@ -10,6 +12,7 @@ import dev.ordeal.environments.EnvironmentException;
 import dev.ordeal.environments.docker.BeaconTarget;
 import dev.ordeal.environments.docker.DockerEnvironment;
 import dev.ordeal.environments.docker.ForkedDockerHarness;
+import dev.ordeal.environments.docker.cluster.ImageFinder;
 import dev.ordeal.harness.Await;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
@@ -18,9 +21,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
@@ -111,6 +116,39 @@ class EngineChoiceTests {
         .contains("Docker's context 'gone' does not exist");
   }
 
+  @Test
+  void a_pull_has_the_credentials_for_docker_hub_and_asks_only_the_chosen_engine()
+      throws Exception {
+    docker("context", "create", "chosen", "--docker", "host=" + chosen.address());
+    variables.put("DOCKER_CONTEXT", "chosen");
+    Files.writeString(home.resolve(".testcontainers.properties"), "tc.host=" + other.address());
+    Files.writeString(
+        home.resolve("docker/config.json"),
+        """
+        {"auths": {"%s": {"auth": "%s"}}}
+        """
+            .formatted(
+                AuthConfig.DEFAULT_SERVER_ADDRESS,
+                Base64.getEncoder().encodeToString("me:made-up".getBytes(UTF_8))));
+
+    String said = output(ForkedDockerHarness.start(Puller.class, variables, home.toString()));
+
+    assertThat(chosen.pulls)
+        .as(said)
+        .singleElement(STRING)
+        .contains("fromImage=absent:latest", "made-up");
+    assertThat(other.requests).as(said).isEmpty();
+  }
+
+  @Test
+  void a_pull_needs_no_credentials() throws Exception {
+    useContext(chosen.address());
+
+    String said = output(ForkedDockerHarness.start(Puller.class, variables, home.toString()));
+
+    assertThat(chosen.pulls).as(said).singleElement(STRING).contains("fromImage=absent:latest");
+  }
+
   private void assertOnlyTheChosenEngineIsAsked() throws Exception {
     String said =
         output(
@@ -153,9 +191,20 @@ class EngineChoiceTests {
     }
   }
 
+  /** Needs an image that the engine lacks. */
+  static final class Puller {
+    public static void main(String[] folder) throws Exception {
+      ImageFinder.in(Path.of(folder[0]), (step, detail) -> {}).get("absent");
+    }
+  }
+
   /** An empty engine that records the requests, and refuses to create anything. */
   private static final class MockEngine implements AutoCloseable {
     private final List<String> requests = new CopyOnWriteArrayList<>();
+
+    /** The query and the credentials of each pull. */
+    private final List<String> pulls = new CopyOnWriteArrayList<>();
+
     private final HttpServer server;
 
     MockEngine() throws IOException {
@@ -173,7 +222,15 @@ class EngineChoiceTests {
       String path = exchange.getRequestURI().getPath().replaceFirst("^/v[\\d.]+/", "/");
       requests.add(method + " " + path);
       exchange.getRequestBody().readAllBytes();
-      int status = method.equals("POST") ? 500 : path.startsWith("/networks/") ? 404 : 200;
+      if (path.equals("/images/create")) {
+        String credentials =
+            Objects.toString(exchange.getRequestHeaders().getFirst("X-Registry-Auth"), "");
+        pulls.add(
+            exchange.getRequestURI().getQuery()
+                + new String(Base64.getUrlDecoder().decode(credentials), UTF_8));
+      }
+      boolean isMissing = path.startsWith("/networks/") || path.startsWith("/images/absent");
+      int status = method.equals("POST") ? 500 : isMissing ? 404 : 200;
       String body =
           switch (path) {
             case "/containers/json", "/images/json", "/networks" -> "[]";
